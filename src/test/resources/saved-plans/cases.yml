@@ -109,6 +109,11 @@
   given: add_unit plan '/bin/sleep 9999'; systemctl start plan
   earlier: [service: {name: plan, state: stopped}]
   tasks: [service_facts: {}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "ansible_facts.services['plan.service'].state != 'running'"}]
+- input: the unit that it asks for is stopped
+  ansible: true
+  given: add_unit plan '/bin/sleep 9999'; systemctl start plan
+  earlier: [service: {name: plan, state: stopped}]
+  tasks: [{systemd: {name: plan}, register: unit}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "unit.status.ActiveState != 'active'"}]
 - input: a new user
   ansible: true
   earlier: [user: {name: plan-fact, create_home: false}]

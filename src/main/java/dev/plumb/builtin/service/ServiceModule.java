@@ -69,6 +69,12 @@ public final class ServiceModule
       return footprint;
     }
     UnitName unit = spec.unit().get();
+    if (spec.onlyAsks()) {
+      for (String kind :
+          List.of(Resource.RUNNING_SERVICE, Resource.ENABLED_SERVICE, UnitThings.MASK)) {
+        footprint = footprint.reads(Resource.of(kind, unit));
+      }
+    }
     return footprint
         .needs(RemotePath.of("/etc/systemd/system/" + unit))
         // A service often has the name of its package.

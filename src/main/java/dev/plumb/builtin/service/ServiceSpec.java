@@ -168,6 +168,16 @@ record ServiceSpec(
     return !noBlock && !AnsibleRule.SERVICE_MAY_END.appliesTo(language);
   }
 
+  /** Returns whether the task is there for its result, which is the unit's status. */
+  boolean onlyAsks() {
+    return state.isEmpty()
+        && enabled.isEmpty()
+        && masked.isEmpty()
+        && restartWhenNewer.isEmpty()
+        && !daemonReload
+        && !daemonReexec;
+  }
+
   Optional<UnitName> unit() {
     return name.map(NamedUnit::unit);
   }
