@@ -1,7 +1,14 @@
 # title: relations of new packages
 # Arguments: packages. Prints the name of each directory in /etc that belongs to one installed program, which none
 # of the packages or their dependencies mentions in its relations or its description.
-incoming=$(apt-get -o Dir::Log::Planner= --simulate --install-recommends install -- "$@" | sed -n 's/^\(Inst\|Remv\) \([^ ]*\).*/\2/p')
+# With --print-uris apt changes nothing, and takes half the time of a simulation, which also orders the steps.
+incoming=$(apt-get --print-uris --assume-yes --install-recommends install -- "$@" | while IFS= read -r line; do
+  case $line in
+    'The following '*' will be '*) listed=yes ;;
+    ' '*) [ -z "$listed" ] || printf '%s\n' "$line" ;;
+    *) listed= ;;
+  esac
+done)
 # shellcheck disable=SC2086 # split on purpose
 [ "$incoming" ] && records=$(apt-cache show -- $incoming) || exit 0
 set --
