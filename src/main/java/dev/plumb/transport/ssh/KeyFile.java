@@ -239,6 +239,14 @@ final class KeyFile implements Identity {
       return key;
     } catch (SSHRuntimeException e) {
       throw new IOException("is damaged: " + e.getMessage(), e);
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      // Without a cause, sshj has refused the file's cipher or header.
+      if (passphrase == null || isOpenSsh || (e instanceof IOException && e.getCause() == null)) {
+        throw e;
+      }
+      // PEM has no check of the passphrase but its padding. sshj parses what a wrong one gives, and
+      // allocates the lengths that it finds there.
+      throw new KeyDecryptionFailedException("The decrypted text is no key.", e);
     }
   }
 }

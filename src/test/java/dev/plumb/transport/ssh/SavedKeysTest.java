@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.cli.SavedForm;
 import dev.plumb.remote.ssh.SshConfig;
 import dev.plumb.transport.ssh.algorithm.FastCurve;
+import dev.plumb.value.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of OpenSSH, as editors and shells on Windows save them. */
 class SavedKeysTest {
@@ -44,5 +46,20 @@ class SavedKeysTest {
     assertThat(new KnownHosts().read(known, "first")).hasSize(1);
     assertThat(new KnownHosts().read(known, "second")).hasSize(1);
     assertThat(ssh.of("any", List.of()).text("port")).contains("2222");
+  }
+
+  /** One wrong passphrase in 256 gives a valid padding, and its result is then parsed. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ecdsa", "rsa"})
+  void takesEachWrongPassphraseOfAPemKeyAsWrong(String type) throws Exception {
+    KeyFile key =
+        new KeyFile(
+            OpenSshServer.keygen(folder, "pem", "-t", type, "-m", "PEM", "-N", "pass word"),
+            new FastCurve());
+
+    for (int i = 0; i < 3000; i++) {
+      assertThat(key.unlock(Secret.of("wrong " + i))).isFalse();
+    }
+    assertThat(key.unlock(Secret.of("pass word"))).isTrue();
   }
 }
