@@ -307,7 +307,8 @@ public final class Engine implements RunExecutor {
             new Tracing(hooks.traces(), redaction),
             hooks.memory().filter(_ -> options.probes().lookahead()));
     RunHosts hosts = new RunHosts();
-    FactsGatherer facts = new FactsGatherer(factsModule(), vars, sessions, executor);
+    FactsGatherer facts =
+        new FactsGatherer(factsModule(), vars, sessions, executor, options.probes().lookahead());
     vars.factsSource(facts);
     hooks
         .confinement()

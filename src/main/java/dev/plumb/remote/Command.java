@@ -49,6 +49,9 @@ public record Command(
   /** The variable that marks a command as {@link #unshared}. Its process does not get it. */
   public static final String UNSHARED = "PLUMB_UNSHARED";
 
+  /** The variable that marks a command as {@link #concurrent}. Its process does not get it. */
+  public static final String CONCURRENT = "PLUMB_CONCURRENT";
+
   private static final Map<String, String> ENGLISH =
       SortedVariables.of(Map.of("LC_ALL", "C", "LANG", "C", "LANGUAGE", ""));
 
@@ -125,6 +128,23 @@ public record Command(
 
   public boolean isUnshared() {
     return environment.containsKey(UNSHARED);
+  }
+
+  /**
+   * Returns a question that may run at the same time as others of its request. For one that takes
+   * about 50 ms or more, takes no lock, and does not depend on the processes of other questions.
+   */
+  public Command concurrent() {
+    return withEnvironment(Map.of(CONCURRENT, "yes"));
+  }
+
+  /** Returns a question that runs in its turn, even if it was {@link #concurrent}. */
+  public Command sequential() {
+    return isConcurrent() ? withEnvironment(Map.of(CONCURRENT, "no")) : this;
+  }
+
+  public boolean isConcurrent() {
+    return "yes".equals(environment.get(CONCURRENT));
   }
 
   /** Returns a command that reports show by a title, which is in no argument of a process. */

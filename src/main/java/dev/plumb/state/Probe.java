@@ -186,4 +186,9 @@ public record Probe<T>(List<Command> questions, Function<List<Exec>, Reading<T>>
   public Probe<T> unshared() {
     return new Probe<>(questions.stream().map(Command::unshared).toList(), reader);
   }
+
+  /** Returns the probe with {@linkplain Command#sequential sequential} questions. */
+  public Probe<T> sequential() {
+    return new Probe<>(questions.stream().map(Command::sequential).toList(), reader);
+  }
 }

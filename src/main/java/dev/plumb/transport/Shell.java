@@ -268,12 +268,11 @@ final class Shell implements AutoCloseable {
             frame.accept(bytes);
             if (frame.endedJobs() > inFlight) {
               long now = System.nanoTime();
-              // Ends that arrive together cannot be told apart.
-              Arrays.fill(
-                  times,
-                  inFlight,
-                  frame.endedJobs(),
-                  (now - lastEnd) / (frame.endedJobs() - inFlight));
+              // Ends that arrive together cannot be told apart, but a slow question that ends
+              // together with an earlier one was answered by a helper meanwhile.
+              int until =
+                  Math.max(inFlight + 1, Math.min(frame.endedJobs(), script.firstSlowJob()));
+              Arrays.fill(times, inFlight, until, (now - lastEnd) / (until - inFlight));
               lastEnd = now;
             }
             deadline = deadline(script, frame.endedJobs(), limits);

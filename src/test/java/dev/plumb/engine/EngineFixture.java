@@ -95,8 +95,9 @@ public final class EngineFixture {
   EngineFixture expectFacts(String host, String hostname) {
     host(host)
         .expect(
-            factsOf(new SetupModule()),
+            factsOf(new SetupModule()).getFirst(),
             Exec.Exited.of(0, "\036uname\nLinux " + hostname + " 6 x86_64\n", ""));
+    host(host).whenever(factsOf(new SetupModule()).getLast(), Exec.Exited.of(0, "", ""));
     return this;
   }
 
@@ -106,9 +107,9 @@ public final class EngineFixture {
     return this;
   }
 
-  private static <S extends Record, T> Command factsOf(TaskModule<S, T> setup) {
+  private static <S extends Record, T> List<Command> factsOf(TaskModule<S, T> setup) {
     S spec = setup.argReader().read(Value.map(Map.of()), Place.NONE, UnrenderedArgs.INSTANCE);
-    return setup.probe(spec).questions().getFirst();
+    return setup.probe(spec).questions();
   }
 
   /** The message of each task, in order. */

@@ -2,6 +2,8 @@ package dev.plumb.builtin.facts;
 
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,10 +28,22 @@ record FactSections(
 
   private static final ShellScript SCRIPT = ShellScript.of(FactSections.class, "fact-sections.sh");
 
-  static Command command(String localFacts, Duration timeout) {
-    return SCRIPT
-        .command(localFacts, String.valueOf(Math.max(1, timeout.toSeconds())))
-        .withEnvironment(Command.LOCALE_OF_THE_LOGIN);
+  private static final ShellScript LOCAL = ShellScript.of(FactSections.class, "local-facts.sh");
+
+  /** Local facts can be programs of the user, so they run in their turn. */
+  static Probe<FactSections> probe(String localFacts, Duration timeout) {
+    Command system = SCRIPT.command(String.valueOf(Math.max(1, timeout.toSeconds())));
+    return output(system.concurrent())
+        .and(output(LOCAL.command(localFacts)), (own, local) -> parse(own + local));
+  }
+
+  private static Probe<String> output(Command script) {
+    return Probe.of(
+        script.withEnvironment(Command.LOCALE_OF_THE_LOGIN),
+        ended ->
+            ended.succeeded()
+                ? Reading.of(ended.out())
+                : Reading.unreadable("The facts could not be gathered:\n    " + ended.err()));
   }
 
   static FactSections parse(String printed) {

@@ -10,7 +10,6 @@ import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
-import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import dev.plumb.value.Wildcards;
@@ -120,14 +119,10 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
 
   @Override
   public Probe<HostFacts> probe(Spec spec) {
-    return Probe.of(
-        FactSections.command(
+    return FactSections.probe(
             spec.excludesLocal() ? "/dev/null" : spec.factPath().orElse("/etc/ansible/facts.d"),
-            spec.gatherTimeout().orElse(Duration.ofSeconds(10))),
-        ended ->
-            ended.succeeded()
-                ? Reading.of(HostFacts.of(FactSections.parse(ended.out())))
-                : Reading.unreadable("The facts could not be gathered:\n    " + ended.err()));
+            spec.gatherTimeout().orElse(Duration.ofSeconds(10)))
+        .map(HostFacts::of);
   }
 
   @Override

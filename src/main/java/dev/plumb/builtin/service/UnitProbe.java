@@ -72,10 +72,12 @@ final class UnitProbe {
     return scope == ManagerScope.GLOBAL
         ? Probe.constant(new UnitState.Manager(false))
         : Probe.of(
-            scope.script(
-                "# systemctl show\n"
-                    + scope.newFiles()
-                    + "systemctl $scope show --property=NeedDaemonReload '*'"),
+            scope
+                .script(
+                    "# systemctl show\n"
+                        + scope.newFiles()
+                        + "systemctl $scope show --property=NeedDaemonReload '*'")
+                .concurrent(),
             UnitProbe::parseManager);
   }
 

@@ -422,6 +422,11 @@ public final class Preparer {
               : Query.NONE;
       // A field would let the probe keep this preparation alive.
       Task own = task;
+      // A concurrent question starts before its time is counted.
+      boolean inTurn =
+          !probes.lookahead()
+              || !task.inherited().options().lookahead()
+              || limits.timeout().isPresent();
       return new ModuleCall<>(
           instance,
           index,
@@ -429,7 +434,12 @@ public final class Preparer {
           local,
           module,
           spec,
-          new WeakProbe<>(() -> probe(own, module, spec, query), run.inventorySize() <= FEW_HOSTS),
+          new WeakProbe<>(
+              () -> {
+                Probe<T> probe = probe(own, module, spec, query);
+                return inTurn ? probe.sequential() : probe;
+              },
+              run.inventorySize() <= FEW_HOSTS),
           query,
           runAs,
           delegate,

@@ -61,13 +61,20 @@ public final class FactsGatherer implements RunVars.FactsSource {
   private final RunVars vars;
   private final HostSessions sessions;
   private final HostExecutor executor;
+  private final boolean isConcurrent;
   private final AtomicReference<@Nullable HostVars> firstOther = new AtomicReference<>();
 
   /**
    * @param module the module that gathers facts
+   * @param isConcurrent whether its probe may run beside others
    */
   public FactsGatherer(
-      TaskModule<?, ?> module, RunVars vars, HostSessions sessions, HostExecutor executor) {
+      TaskModule<?, ?> module,
+      RunVars vars,
+      HostSessions sessions,
+      HostExecutor executor,
+      boolean isConcurrent) {
+    this.isConcurrent = isConcurrent;
     this.module = module;
     this.vars = vars;
     this.sessions = sessions;
@@ -90,7 +97,7 @@ public final class FactsGatherer implements RunVars.FactsSource {
   public void prefetch(HostVars host, Play play) {
     if (host.needsFactsBeforeChange()) {
       HostSessions.FactsAccess access = sessions.forFacts(host.host(), play);
-      access.session().prefetch(access.as(), probe(module));
+      access.session().prefetch(access.as(), probe(module, Place.NONE));
     }
   }
 
@@ -162,7 +169,9 @@ public final class FactsGatherer implements RunVars.FactsSource {
     // The language of the play decides some names; the probe is the same.
     S spec = spec(gatherer, play.place());
     HostSessions.FactsAccess access = sessions.forFacts(host.host(), play);
-    return switch (access.session().query(Cause.FACTS, access.as(), gatherer.probe(spec))) {
+    return switch (access
+        .session()
+        .query(Cause.FACTS, access.as(), probe(gatherer, play.place()))) {
       case Reading.Observed<T>(T state) ->
           PythonFact.select(gatherer.facts(spec, state), vars, host, play);
       case Reading.Unreadable<T>(String why) ->
@@ -171,8 +180,9 @@ public final class FactsGatherer implements RunVars.FactsSource {
     };
   }
 
-  private static <S extends Record, T> Probe<T> probe(TaskModule<S, T> gatherer) {
-    return gatherer.probe(spec(gatherer, Place.NONE));
+  private <S extends Record, T> Probe<T> probe(TaskModule<S, T> gatherer, Place place) {
+    Probe<T> probe = gatherer.probe(spec(gatherer, place));
+    return isConcurrent ? probe : probe.sequential();
   }
 
   private static <S extends Record> S spec(TaskModule<S, ?> gatherer, Place place) {

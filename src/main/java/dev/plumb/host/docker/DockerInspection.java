@@ -62,7 +62,8 @@ public sealed interface DockerInspection {
     List<String> words = new ArrayList<>(List.of(kind, "--"));
     words.addAll(names);
     return Probe.of(
-        Command.shell(INSPECT, words.toArray(String[]::new)), answer -> read(names, answer));
+        Command.shell(INSPECT, words.toArray(String[]::new)).concurrent(),
+        answer -> read(names, answer));
   }
 
   /** Returns why a script that starts with {@link #FAIL_IF_STOPPED} got no answer, if so. */

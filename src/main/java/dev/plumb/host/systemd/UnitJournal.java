@@ -39,7 +39,7 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
         READ.command(unit.value(), data.value())
             .withEnvironment(Map.of("SERVED", served, "DAMAGED", damaged));
     return Probe.of(
-        read,
+        read.concurrent(),
         ended ->
             ended.succeeded() || ended.status() == 3
                 ? Reading.of(new LastLines(!ended.succeeded(), ended.out().strip()))

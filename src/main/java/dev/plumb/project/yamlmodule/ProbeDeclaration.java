@@ -9,6 +9,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -39,12 +40,14 @@ sealed interface ProbeDeclaration {
       Optional<Value> input,
       Set<Integer> statuses,
       AnswerFormat format,
-      Value missing)
+      Value missing,
+      @Canonical.Added @Canonical.Omitted boolean concurrent)
       implements ProbeDeclaration {
 
     @Override
     public Probe<Answer> probe(Environment environment) {
-      Command plain = Command.of(environment.words(words)).withTimeout(TIMEOUT);
+      Command program = Command.of(environment.words(words)).withTimeout(TIMEOUT);
+      Command plain = concurrent ? program.concurrent() : program;
       Command command =
           input.map(text -> plain.withInput(Bytes.utf8(environment.text(text)))).orElse(plain);
       return Probe.of(command, exited -> read(command, exited));

@@ -15,7 +15,17 @@ final class ProbeReader {
 
   private static final List<String> SOURCES = List.of("command", "script", "file", "stat");
   private static final List<String> KEYS =
-      List.of("command", "script", "file", "stat", "input", "read", "regex", "statuses", "missing");
+      List.of(
+          "command",
+          "script",
+          "file",
+          "stat",
+          "input",
+          "read",
+          "regex",
+          "statuses",
+          "missing",
+          "concurrent");
 
   private ProbeReader() {}
 
@@ -44,7 +54,8 @@ final class ProbeReader {
                   fields.scalar("input"),
                   statuses(fields, format),
                   format,
-                  missing));
+                  missing,
+                  fields.flag("concurrent", false)));
       case "file" ->
           fields
               .scalar("file")

@@ -54,6 +54,7 @@ public final class Script {
   private final Map<Integer, Step> followed = new HashMap<>();
   private TransportObserver observer = TransportObserver.NONE;
   private boolean alone;
+  private int slowJobs;
 
   private Script(Request request, String nonce, Timeouts limits) {
     this.nonce = nonce;
@@ -115,7 +116,7 @@ public final class Script {
       String name = PlacementFunctions.WRITTEN;
       script.text.append(name).append("=$_dir/written; export ").append(name).append('\n');
     }
-    QuestionMerger.merge(request.questions()).forEach(script::add);
+    script.add(ConcurrentQuestions.of(QuestionMerger.merge(request.questions())));
     if (writesLarge) {
       script.text.append("rm -f \"$_dir/written\"; unset ");
       script.text.append(PlacementFunctions.WRITTEN).append('\n');
@@ -156,6 +157,11 @@ public final class Script {
   /** Returns the number of its processes. */
   public int size() {
     return jobs.size();
+  }
+
+  /** Returns the first of the jobs that a helper may run, which are the last ones. */
+  public int firstSlowJob() {
+    return jobs.size() - slowJobs;
   }
 
   /**
@@ -286,11 +292,33 @@ public final class Script {
     return " <" + file;
   }
 
+  private void add(ConcurrentQuestions all) {
+    all.before().forEach(this::add);
+    if (all.slow().isEmpty()) {
+      return;
+    }
+    slowJobs = all.slow().size();
+    int first = jobs.size() + all.meanwhile().size();
+    List<String> bodies = new ArrayList<>();
+    for (QuestionMerger.MergedQuestion process : all.slow()) {
+      bodies.add(body(first + bodies.size(), process.command(), process.words(), false));
+    }
+    text.append(ConcurrentQuestions.start(first, bodies));
+    all.meanwhile().forEach(this::add);
+    for (QuestionMerger.MergedQuestion process : all.slow()) {
+      add(process, "answer " + jobs.size() + "; ended " + jobs.size() + " $?");
+    }
+    // A helper that is still looking for a job must not find those of the next script.
+    text.append("wait\n");
+  }
+
   private void add(QuestionMerger.MergedQuestion process) {
-    int job = jobs.size();
-    Command command = process.command();
-    text.append(process(job, command, process.words(), alone)).append('\n');
-    Duration limit = command.timeout().orElse(limits.question());
+    add(process, process(jobs.size(), process.command(), process.words(), alone));
+  }
+
+  private void add(QuestionMerger.MergedQuestion process, String line) {
+    text.append(line).append('\n');
+    Duration limit = process.command().timeout().orElse(limits.question());
     jobs.add(
         process.arguments().size() == 1
             ? new Job.QuestionJob(limit, process.places().getFirst())

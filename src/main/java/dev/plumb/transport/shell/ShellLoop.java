@@ -67,9 +67,9 @@ public final class ShellLoop {
   }
 
   /**
-   * A line for {@code /bin/sh} that ends the current work of another loop: all processes below it,
-   * first with TERM and, when some are left after a second, with KILL. Linux only; elsewhere it
-   * does nothing. It spares a loop that has ended that job by now.
+   * A line for {@code /bin/sh} that ends a job of another loop: all its processes, first with TERM
+   * and, when some are left after a second, with KILL. Linux only; elsewhere it does nothing. It
+   * spares a loop that has ended that job by now.
    *
    * @param process the loop's process id, from its greeting
    * @param folder the loop's folder, from its greeting

@@ -68,7 +68,7 @@ final class Subshell {
                 text.append("unset LC_ALL; [ -z \"$_locale\" ] || export LC_ALL=\"$_locale\"; ");
               } else if (!isIdentifier(name)) {
                 oddNames.put(name, value);
-              } else if (!name.equals(Command.UNSHARED)) {
+              } else if (!name.equals(Command.UNSHARED) && !name.equals(Command.CONCURRENT)) {
                 text.append("export ").append(name).append('=').append(ShellQuote.word(value));
                 text.append("; ");
               }

@@ -1,18 +1,11 @@
 # title: gather facts
-# Arguments: the directory of local facts, and a timeout in seconds for what may block.
+# Arguments: a timeout in seconds for what may block.
 # Few processes: the shell reads small files itself, and one grep reads those of the kernel.
 # Markers begin with a byte that none of these files contains.
 
 marker() { printf '\036%s\n' "$1"; }
 marker env; printenv
-for fact in "$1"/*.fact; do
-  [ -f "$fact" ] || continue
-  if [ -x "$fact" ]; then text=$("$fact" 2>/dev/null </dev/null); else text=$(cat -- "$fact"); fi
-  status=$?
-  marker "local $fact"; printf '%s\n' "$text" | tr -d '\036'
-  [ $status = 0 ] || { marker "failed $fact"; echo $status; }
-done
-limit=$2
+limit=$1
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL=C
 has() { command -v "$1" >/dev/null; }

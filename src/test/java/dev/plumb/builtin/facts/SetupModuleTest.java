@@ -125,7 +125,9 @@ class SetupModuleTest {
 
   private Map<String, Value> facts(String yaml, String printed) {
     var spec = setup.read(yaml);
-    return new SetupModule().probe(spec).read(List.of(Exec.Exited.of(0, printed, "")))
+    return new SetupModule()
+                .probe(spec)
+                .read(List.of(Exec.Exited.of(0, printed, ""), Exec.Exited.of(0, "", "")))
             instanceof Reading.Observed<HostFacts>(HostFacts state)
         ? new SetupModule().facts(spec, state)
         : Map.of();

@@ -141,7 +141,8 @@ final class NodeProbe {
         Command.shell(
                 REGISTERED, spec.name().orElse(""), spec.calicoctl().value(), spec.config().value())
             .withEnvironment(NodeContainer.calicoctlEnvironment(spec))
-            .withTimeout(TIMEOUT),
+            .withTimeout(TIMEOUT)
+            .concurrent(),
         ended ->
             ended.succeeded()
                 ? Reading.of(readRegistered(ended))

@@ -40,7 +40,8 @@ final class PoolProbe {
                 spec.cidr().isV6() ? ":" : "[.]",
                 modeName(spec.ipip()))
             .withEnvironment(environment(spec))
-            .withTimeout(TIMEOUT),
+            .withTimeout(TIMEOUT)
+            .concurrent(),
         ended ->
             ended.succeeded()
                 ? Reading.of(read(ended))

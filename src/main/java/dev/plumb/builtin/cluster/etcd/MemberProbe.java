@@ -31,7 +31,7 @@ final class MemberProbe {
         .and(version(), HostState::withVersion)
         .and(text(spec.unitFile()), HostState::withUnitFile)
         .and(text(spec.settingsFile()), HostState::withSettings)
-        .and(Probe.of(SCRIPT.command(words), MemberReport::read), HostState::with)
+        .and(Probe.of(SCRIPT.command(words).concurrent(), MemberReport::read), HostState::with)
         .and(journal(spec).probe(), HostState::withJournal);
   }
 

@@ -45,7 +45,8 @@ final class PreflightProbe {
               file.holds().orElse("")));
     }
     return Probe.of(
-        SCRIPT.command(words.toArray(String[]::new)).withTimeout(TIMEOUT), PreflightProbe::read);
+        SCRIPT.command(words.toArray(String[]::new)).withTimeout(TIMEOUT).concurrent(),
+        PreflightProbe::read);
   }
 
   static Reading<ObservedHost> read(Exec.Exited ended) {

@@ -83,7 +83,7 @@ final class DaemonProbe {
     return Probe.combine(
         Probe.combine(
             Probe.of(PROCESS, DaemonProbe::process),
-            Probe.of(INFO, DaemonProbe::info),
+            Probe.of(INFO.concurrent(), DaemonProbe::info),
             ServiceProcess::new),
         Probe.combine(
             Probe.of(UNIT, DaemonProbe::output),

@@ -32,7 +32,8 @@ final class CertificatesProbe {
                 spec.dataDir().value(),
                 Long.toString(Duration.ofDays(spec.renewDays()).toSeconds())));
     spec.addresses().forEach(address -> words.add(SubjectAddress.alternativeName(address)));
-    return Probe.of(SCRIPT.command(words.toArray(String[]::new)), CertificatesProbe::read);
+    return Probe.of(
+        SCRIPT.command(words.toArray(String[]::new)).concurrent(), CertificatesProbe::read);
   }
 
   private static Reading<HostCertificates> read(Exec.Exited ended) {
