@@ -5,7 +5,7 @@ args:
   node: {doc: The name of this host in Calico., example: node0}
   of: {type: [own, lost], doc: Whether to look at this host's containers or at those of lost hosts., example: own}
 probes:
-  left: {command: ["${program}", list, "${of}", "${node}", "${addresses}"]}
+  left: {command: ["${program}", list, "${of}", "${node}", "${addresses}"], concurrent: true}
 properties:
   reserved_without_container:
     now: left?has_content?then(left?replace("\n", ", "), "none")

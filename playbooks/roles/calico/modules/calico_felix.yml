@@ -2,7 +2,7 @@ doc: Refuses a node whose Felix crashes again and again. It is started anew each
 args:
   seconds: {type: int, default: 60, doc: The age that a Felix must reach. The probe waits for it., example: 60}
 probes:
-  ends: {script: [calico_felix.sh, "${seconds}"]}
+  ends: {script: [calico_felix.sh, "${seconds}"], concurrent: true}
 properties:
   felix:
     when: ends?has_content

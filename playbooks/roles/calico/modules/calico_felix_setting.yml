@@ -14,6 +14,7 @@ args:
 probes:
   found:
     command: ["${calicoctl}", config, get, "${name}", --raw=felix]
+    concurrent: true
 properties:
   value:
     now: found

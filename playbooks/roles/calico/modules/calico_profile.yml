@@ -34,6 +34,7 @@ probes:
   found:
     command: ["${calicoctl}", get, profile, "${name}", --output=json]
     read: json
+    concurrent: true
 properties:
   profile:
     now: exists?then("present", "absent")

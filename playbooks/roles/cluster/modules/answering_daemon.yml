@@ -4,7 +4,7 @@ args:
   request: {type: list, default: ['true'], doc: "A command that only reads, and ends with any answer or refusal.", example: "[docker, ps]"}
   patience: {type: int, default: 30, doc: The seconds that the answer can take., example: 60}
 probes:
-  answers: {script: [answering_daemon-ask.sh, "${name}", "${patience}", "${request}"], missing: 'yes'}
+  answers: {script: [answering_daemon-ask.sh, "${name}", "${patience}", "${request}"], missing: 'yes', concurrent: true}
 properties:
   answering:
     now: answers

@@ -5,7 +5,7 @@ args:
     doc: The packages. One that is not installed is left alone.
     example: "[etcd-server]"
 probes:
-  damaged: {script: [package_files-list.sh, '${name?map(package -> package?keep_before("="))}']}
+  damaged: {script: [package_files-list.sh, '${name?map(package -> package?keep_before("="))}'], concurrent: true}
 properties:
   files:
     now: damaged?has_content?then("damaged (" + damaged?replace("\n", ", ") + ")", "as packaged")

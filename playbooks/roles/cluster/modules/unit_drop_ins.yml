@@ -23,7 +23,7 @@ vars:
     To keep a drop-in, add its path to cluster_accepted_drop_ins. Otherwise remove it, and run on one host at a time:
         systemctl daemon-reload && systemctl restart ${name}
 probes:
-  found: {script: [unit_drop_ins.sh, "${name}"]}
+  found: {script: [unit_drop_ins.sh, "${name}"], concurrent: true}
 expects:
   - that: refuse || !foreign?has_content
     message: On ${host}, ${advice}

@@ -8,7 +8,7 @@ args:
 vars:
   words: ["${secret_file}", "${private}", "${mode}", "${public}", "${prefix}"]
 probes:
-  differs: {script: [derived_ssh_key.sh, compare, "${words}"], read: status}
+  differs: {script: [derived_ssh_key.sh, compare, "${words}"], read: status, concurrent: true}
 properties:
   key:
     now: (differs == 0)?then("shared", "absent or different")

@@ -5,7 +5,7 @@ vars:
   runtime: ${found?keep_after("runtime ")?keep_before("\n")}
   damaged_root: ${found?keep_after("layer ")}
 probes:
-  found: {script: [docker_runtime.sh]}
+  found: {script: [docker_runtime.sh], concurrent: true}
 properties:
   directories:
     when: directories?has_content

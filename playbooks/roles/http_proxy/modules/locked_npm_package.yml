@@ -12,7 +12,7 @@ vars:
   words: ["${name}", "${directory}", "${npm}", "${registry}", '${to_json({"dependencies": {name: version}})}']
 probes:
   installed: {file: "${directory}/package.json", regex: '^  "version": "(.*)"', missing: absent}
-  changed: {command: [sh, -c, 'cd "$1" && sha256sum --check --status .sha256sums || exit 1', sh, "${directory}"], read: status}
+  changed: {command: [sh, -c, 'cd "$1" && sha256sum --check --status .sha256sums || exit 1', sh, "${directory}"], read: status, concurrent: true}
 properties:
   version:
     now: installed

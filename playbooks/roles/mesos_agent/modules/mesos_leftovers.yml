@@ -4,7 +4,7 @@ args:
     doc: The agent's address and port.
     example: 192.0.2.1:5051
 probes:
-  leftovers: {script: [mesos_leftovers.sh, "${agent}"]}
+  leftovers: {script: [mesos_leftovers.sh, "${agent}"], concurrent: true}
 properties:
   leftover_containers:
     now: leftovers?trim?replace("\n", ", ")

@@ -6,7 +6,7 @@ vars:
     ${found?split("\n")?filter(line -> line?has_content)?map(line -> line?split(" "))
     ?filter(task -> images?seq_contains(task[1]) && task[2] == "old")}
 probes:
-  found: {script: [mesos_task_images-list.sh]}
+  found: {script: [mesos_task_images-list.sh], concurrent: true}
 properties:
   image:
     when: outdated?has_content

@@ -9,7 +9,7 @@ vars:
   paused: ${lines?filter(line -> line?ends_with(" paused"))?map(line -> line?keep_before(" "))}
   outdated: ${unique(lines?filter(line -> line?contains(" old "))?map(line -> line?keep_before(" ")))}
 probes:
-  found: {script: [notebook_container.sh, "${only_with}", "${flatten(mounts?map(mount -> [mount.source, mount.target]))}"]}
+  found: {script: [notebook_container.sh, "${only_with}", "${flatten(mounts?map(mount -> [mount.source, mount.target]))}"], concurrent: true}
 properties:
   container:
     when: paused?has_content

@@ -4,7 +4,7 @@ args:
   hosts: {type: list, doc: The hosts that are up., example: "[node0, node1]"}
   patience: {type: int, default: 180, doc: The seconds to wait without any progress., example: 60}
 probes:
-  found: {command: ["${program}", check, "${hosts}"], read: json}
+  found: {command: ["${program}", check, "${hosts}"], read: json, concurrent: true}
 expects:
   - that: "!found.warnings?has_content"
     message: ${found.warnings?join("\n")}

@@ -8,7 +8,7 @@ vars:
   kind: ${found?keep_after(" ")?keep_before(" ")}
   detail: ${found?keep_after(" ")?keep_after(" ")}
 probes:
-  found: {script: [notebook_kernel.sh, "${only_with}"]}
+  found: {script: [notebook_kernel.sh, "${only_with}"], concurrent: true}
 properties:
   temporary_directories:
     when: kind == "directories"

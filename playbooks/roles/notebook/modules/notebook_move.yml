@@ -3,7 +3,7 @@ args:
   config: {type: path, doc: "The configuration of notebook-sync, which names the present directory.", example: /etc/plumb-notebooks/config.json}
   dir: {type: path, doc: The directory that the files must be in., example: /srv/notebooks}
 probes:
-  former: {script: [notebook_move.sh, former, "${config}", "${dir}"]}
+  former: {script: [notebook_move.sh, former, "${config}", "${dir}"], concurrent: true}
 properties:
   directory:
     when: former?has_content

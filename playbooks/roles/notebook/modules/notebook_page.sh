@@ -1,5 +1,5 @@
 #!/bin/sh
-# usage: URL TOKEN_FILE [SECONDS]    Prints the state of the page. With SECONDS it waits instead, and fails with the text of standard input.
+# usage: URL TOKEN_FILE OPENS [SECONDS]    Prints the state of the page. With SECONDS it waits instead, and fails with the text of standard input.
 # A user's certificate does not name the loopback address. The page of a notebook needs the kernels and nbconvert's formats; asking
 # for these works without a file. The first such request imports many packages.
 case $1 in https://127.0.0.1:*) trust=--insecure ;; *) trust= ;; esac
@@ -9,15 +9,16 @@ page() {
   if [ -z "$2" ]; then status=$(get "$1/api"); else status=$(login "$1/api/contents" "$2" 10); fi
   case $status in 200) ;; 000 | '') echo 'no answer'; return ;; *) echo "status $status"; return ;; esac
   if [ -n "$2" ] && [ "$(get "$1/api/contents")" = 200 ]; then echo 'served without the token'; return; fi
+  [ "$3" = true ] || { echo served; return; }
   for path in tree api/kernelspecs api/nbconvert; do
     status=$(login "$1/$path" "$2" 45)
     case $status in 000 | '') echo "no answer for /$path"; return ;; 5*) echo "status $status for /$path, which notebooks need"; return ;; esac
   done
   echo served
 }
-[ $# = 3 ] || { page "$@"; exit; }
-end=$(($(date +%s) + $3))
-until found=$(page "$1" "$2") && [ "$found" = served ]; do
+[ $# = 4 ] || { page "$@"; exit; }
+end=$(($(date +%s) + $4))
+until found=$(page "$@") && [ "$found" = served ]; do
   [ "$(date +%s)" -lt "$end" ] || { echo "The notebook at $1: $found. $(cat)" >&2; exit 1; }
   sleep 2
 done

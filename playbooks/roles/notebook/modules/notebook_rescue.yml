@@ -11,7 +11,7 @@ args:
 vars:
   mark: ${freeze?then("frozen", "copied")}
 probes:
-  containers: {script: [notebook_rescue-list.sh, "${home}", "${address}", "${dir}", "${mark}"]}
+  containers: {script: [notebook_rescue-list.sh, "${home}", "${address}", "${dir}", "${mark}"], concurrent: true}
 properties:
   work:
     when: containers?has_content

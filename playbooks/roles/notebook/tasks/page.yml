@@ -2,12 +2,15 @@
   notebook_page:
     url: ${bool(http_proxy_tls)?then(notebook_url?replace("http://127.0.0.1:" + http_proxy_port, "https://127.0.0.1:" + http_proxy_port), notebook_url)}
     token_file: ${(bool(jupyter_authentication) && group_names?seq_contains("docker"))?then(cluster_token_file, "")}
+    # Only a host of the group docker has the token.
+    opens: ${inventory_hostname == (intersect(proxies, groups.docker![]) + proxies + [inventory_hostname])[0]}
     patience: ${notebook_patience}
     advice: |-
       ${advice[stack]}
       Settings in .jupyter and packages in .local can keep it from starting, or cause status 500. To rule that out, run on a host, with either name:
           notebook-files set-aside .local
   vars:
+    proxies: ${intersect(ansible_play_hosts, groups.proxy![])}
     advice:
       swarm: "To see where it runs and why it does not answer, run on a manager: docker service ps --no-trunc jupyter"
       mesos: >-
