@@ -69,6 +69,8 @@ class ReadmeClusterLabTest {
     assertAll(
         () -> assertNear("round trips", count(trace, "] round trip"), ROUND_TRIPS),
         () -> assertNear("commands", count(trace, " probe: "), COMMANDS),
+        () -> assertThat(count(trace, "jupyter-token true")).as("openings of pages").isOne(),
+        () -> assertThat(count(trace, "jupyter-token false")).as("other proxies").isEqualTo(2),
         () -> assertNear("preparations", preparations, PREPARATIONS),
         () ->
             assertNear(
