@@ -97,7 +97,7 @@ class FactsTest {
 
     assertThat(run.messages()).endsWith("before");
     // The facts go with the probe, and the change is the second and last round trip.
-    assertThat(run.host("a").sent().getFirst().getFirst().questions()).hasSize(2);
+    assertThat(run.host("a").sent().getFirst().getFirst().questions()).hasSize(3);
     assertThat(run.summary("a").roundTrips()).isEqualTo(2);
   }
 

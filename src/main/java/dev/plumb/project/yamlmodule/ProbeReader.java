@@ -46,6 +46,13 @@ final class ProbeReader {
     Value missing = fields.value("missing").orElse(Value.text(""));
     AnswerFormat format = format(fields);
     String source = fields.one(SOURCES);
+    boolean concurrent = fields.flag("concurrent", false);
+    if (concurrent && (fields.has("input") || fields.has("file") || fields.has("stat"))) {
+      fields.invalid(
+          fields.value("concurrent").orElseThrow().place(),
+          "\"concurrent\" of %s needs a command or a script without \"input\". Remove it.",
+          fields.subject());
+    }
     return switch (source) {
       case "command", ScriptFile.KEY ->
           Optional.of(
@@ -55,7 +62,7 @@ final class ProbeReader {
                   statuses(fields, format),
                   format,
                   missing,
-                  fields.flag("concurrent", false)));
+                  concurrent));
       case "file" ->
           fields
               .scalar("file")

@@ -61,6 +61,7 @@ class ModuleFileTest {
         "{stat: \"/srv/${name}\"}|{read: json}|5:10 Missing key",
         "{stat: \"/srv/${name}\"}|{file: /x, regex: '('}|5:28 Invalid value",
         "{stat: \"/srv/${name}\"}|{file: /x, read: xml}|5:27 Invalid value",
+        "{stat: \"/srv/${name}\"}|{file: /x, concurrent: true}|5:33 Invalid value",
         "{stat: \"/srv/${name}\"}|{command: x, statuses: [0]}|5:20 Invalid value",
         "    steps:|    stebs:|8:5 Property without steps|10:5 Unknown key",
         "- run: [touch, \"/srv/${name}\"]|{run: [touch, x]}|11:7 Invalid value",
