@@ -4,7 +4,7 @@
 # JOB.t has the process id of whoever has taken the job, and JOB.s the status that a helper has got.
 
 # runs after loop.sh
-claim() { set -C; echo "$2" >"$_dir/$1.t"; _code=$?; set +C; return $_code; }
+claim() { set -C; if echo "$2" >"$_dir/$1.t"; then set +C; else set +C; return 1; fi; }
 
 # helpers JOB...: starts one for each further core, three at most. The jobs are given last first.
 helpers() {
