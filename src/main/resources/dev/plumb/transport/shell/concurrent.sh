@@ -9,8 +9,8 @@ claim() { set -C; if echo "$2" >"$_dir/$1.t"; then set +C; else set +C; return 1
 # helpers JOB...: starts one for each further core, three at most. The jobs are given last first.
 helpers() {
   _left=$(nproc)
-  for _word in 2 3 4; do
-    [ "$_left" -ge $_word ] && [ $(($# + 1)) -ge $_word ] || return 0
+  for _place in 2 3 4; do
+    [ "$_left" -ge $_place ] && [ $(($# + 1)) -ge $_place ] || return 0
     (
       trap - EXIT HUP INT TERM PIPE
       read -r _pid _word </proc/self/stat || exit
