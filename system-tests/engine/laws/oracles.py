@@ -28,6 +28,11 @@ class Run:
     output: str
     ended: list[dict[str, Any]]
 
+    @classmethod
+    def of(cls, status: int, out: str, err: str) -> "Run":
+        """Reads a run with --format=jsonl."""
+        return cls(status, out + err, [each for each in map(json.loads, out.splitlines()) if each["event"] == "task_ended"])
+
     def count(self, *statuses: str) -> collections.Counter[tuple[str, str]]:
         """Counts the runs of each task on each host. Only the items of a loop are reported, and all loops here have at most one."""
         return collections.Counter((each["host"], each["task"]) for each in self.ended if each["status"] in statuses)
@@ -64,8 +69,7 @@ class Plumb:
 
     def run(self, verb: str, project: Project, *options: str, warm: bool = False, directory: Path = PROJECT) -> Run:
         status = self.call(verb, directory / "site.yml", "-i", INVENTORY, "--format=jsonl", *["--ansible"] * project.jinja, *project.options, *options, warm=warm)
-        out = (WORK / "out").read_text()
-        return Run(status, out + (WORK / "err").read_text(), [each for each in map(json.loads, out.splitlines()) if each["event"] == "task_ended"])
+        return Run.of(status, (WORK / "out").read_text(), (WORK / "err").read_text())
 
 
 def difference(expected: list[Any], found: list[Any]) -> str:

@@ -64,7 +64,7 @@ class Warmth:
     def run(self, verb: str, project: Project, warm: bool) -> Run:
         ended = self.call(verb, PROJECT / "site.yml", "-i", INVENTORY, "--format=jsonl", "-v", "--private-key", self.sandbox.layer / "key", "--host-keys=off",
                           "--warm=10m" if warm else "--no-lookahead", *["--ansible"] * project.jinja, *project.options, warm=warm)
-        return Run(ended.returncode, ended.stdout + ended.stderr, [each for each in map(json.loads, ended.stdout.splitlines()) if each["event"] == "task_ended"])
+        return Run.of(ended.returncode, ended.stdout, ended.stderr)
 
     def side(self, project: Project, warm: bool) -> tuple[list[Run], dict[str, str], int]:
         """Returns a check and an apply, the hosts after them, and how many probes helpers have answered."""
