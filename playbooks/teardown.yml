@@ -3,9 +3,12 @@
 #
 #     plumb apply playbooks/teardown.yml -e teardown=yes
 #
-# What stays: the notebook's files, unless you pass -e teardown_notebooks=true;
-# curl, python3, rsync, socat and iptables, which other programs may use; the backups in /var/backups, and their password in
-# /etc/plumb-backup; the journal. With -e teardown_autoremove=false, automatically installed packages stay too.
+# What stays:
+# - the notebook's files, unless you pass -e teardown_notebooks=true;
+# - packages that other programs may use: curl, gpg, iptables, libsasl2-modules, logrotate, openssh-client, openssl, python3, rsync and
+#   socat. With -e teardown_autoremove=false, automatically installed packages stay too;
+# - the backups in /var/backups, their password in /etc/plumb-backup, and the time of the last one in /var/lib/plumb-cluster;
+# - the journal, and plumb's record in /var/lib/plumb. With keep_undo, that has copies of removed files, secrets included.
 
 - name: confirm the teardown
   hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$

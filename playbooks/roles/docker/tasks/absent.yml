@@ -72,6 +72,8 @@
     - /etc/systemd/system/docker.service.d
     - /etc/systemd/system/docker.service.wants
     - /var/lib/containerd
+    # The Dockerfiles of the images, which can have secrets.
+    - /var/lib/plumb/dockerfiles
     - /run/docker
     - /run/containerd
 
