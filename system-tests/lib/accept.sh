@@ -30,6 +30,7 @@ main() {
   (($#)) || set -- "${defaults[@]}"
   local started
   for name in "$@"; do
+    ! declare -F before_part >/dev/null || before_part "$name"
     started=$SECONDS
     echo "# $name"
     "$name"
@@ -61,7 +62,7 @@ import json, sys
 report = json.load(open(sys.argv[1]))
 many, test, words = int(sys.argv[2]), sys.argv[3], sys.argv[4:]
 hosts, tasks = report["hosts"], report["tasks"]
-changes = [(task["host"], change) for task in tasks for change in task["changes"]]
+changes = [(task["host"], change | {"task": task["task"]}) for task in tasks for change in task["changes"]]
 plays = {task["play"] for task in tasks}
 
 
@@ -84,7 +85,7 @@ def few_round_trips():
 
 def change():
     host, wanted = words[0], words[1:]  # An empty word stands for any.
-    return any(name == host and all(word in ("", found[key]) for word, key in zip(wanted, ("property", "before", "after")))
+    return any(name == host and all(word in ("", found[key]) for word, key in zip(wanted, ("property", "before", "after", "task")))
                and found["before"] is not None and found["after"] is not None for name, found in changes)
 
 

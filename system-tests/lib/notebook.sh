@@ -5,6 +5,8 @@
 readonly files=/var/lib/plumb-notebooks/files token_file=/etc/plumb-cluster/jupyter-token
 # The host whose proxy and token the requests use.
 via=node0 scheme=http
+# Further options for each run.
+extra_vars=()
 
 api() {
   curl -kfsS --noproxy '*' --max-time 20 -H @<(echo "Authorization: token $(on "$via" cat $token_file)") "${@:2}" \
@@ -45,7 +47,7 @@ find_notebook() {
 
 # The expected status, and the arguments of plumb.
 ends_with() {
-  "$plumb" "${@:2}" -i "$inventory" -e "stack=$stack" >"$dir/out" 2>&1
+  "$plumb" "${@:2}" -i "$inventory" -e "stack=$stack" "${extra_vars[@]}" >"$dir/out" 2>&1
   status=$?
   [[ -z ${LOG-} ]] || cat "$dir/out" >>"$LOG"
   check "plumb ${*:2} ends with status $1" grep -xE "$1" <<<"$status"

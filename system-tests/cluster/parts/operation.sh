@@ -1,7 +1,7 @@
-#!/bin/bash
-# Shows the daily use of a cluster of the stack mesos:
+# shellcheck shell=bash
+# The parts of the suite cluster about its daily use:
 #
-#   fresh      on new hosts, a check foresees the apply, and both report the same with --no-lookahead
+#   fresh      on new hosts, a check foresees the apply, and both report the same with --no-lookahead; ends with bring_up
 #   drifted    the same after drift
 #   touched    files with a new time and the same content restart nothing
 #   variables  each number and boolean means the same as a string of -e
@@ -11,38 +11,22 @@
 #   https      the cluster's CA, a renewal, the user's certificate, a wrong key, and back to HTTP
 #   logs       the logs of docker and of Mesos are limited
 #   moved      node1 gets another address, and then its own again
-#
-# usage: [LOG=FILE] system-tests/cluster/cluster-operation [--name LAB] [PART...]    all parts by default; "fresh" resets the lab's hosts
-# shellcheck disable=SC2317,SC2329 # the functions are called by name
-set -uo pipefail
+# shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
-here=$(dirname "$(readlink -f "$0")")/..
-readonly here stack=${STACK:-mesos}
-readonly all=(fresh drifted touched variables watched labelled state https logs moved)
-# shellcheck source=../lib/accept.sh
-source "$here/lib/accept.sh"
-# shellcheck source=../lib/notebook.sh
-source "$here/lib/notebook.sh"
-
-calicoctl() {
-  "$lab" ssh node0 bash < <(cat "$here/lib/calico-environment" && echo "calicoctl $*")
-}
-
-# usage: keeps_the_laws COMMAND, which gives the hosts their starting state
+# usage: keeps_the_laws START APPLY    START gives the hosts their starting state; APPLY does so too, applies, and writes $dir/report
 keeps_the_laws() {
   "$1"
   ends_with 2 check playbooks/cluster.yml --no-lookahead --report "json=$dir/plain"
   ends_with 2 check playbooks/cluster.yml --report "json=$dir/check"
   check "both checks report the same" "$here/lib/compare-runs" same "$dir/plain" "$dir/check"
-  ends_with 0 apply playbooks/cluster.yml --report "json=$dir/apply"
-  check "the check has foreseen the apply" "$here/lib/compare-runs" foreseen "$dir/check" "$dir/apply"
-  "$1"
   ends_with 0 apply playbooks/cluster.yml --no-lookahead --report "json=$dir/plain"
-  check "both applies report the same" "$here/lib/compare-runs" same "$dir/plain" "$dir/apply"
+  "$2"
+  check "the check has foreseen the apply" "$here/lib/compare-runs" foreseen "$dir/check" "$dir/report"
+  check "both applies report the same" "$here/lib/compare-runs" same "$dir/plain" "$dir/report"
 }
 
 fresh() {
-  keeps_the_laws reset_lab
+  keeps_the_laws reset_lab bring_up
 }
 
 disturb() {
@@ -51,8 +35,13 @@ disturb() {
   on node2 'systemctl stop zookeeper && rm /etc/plumb-cluster/ssh-client/plumb.conf'
 }
 
+disturb_and_repair() {
+  disturb
+  ends_with 0 apply playbooks/cluster.yml --report "json=$dir/report"
+}
+
 drifted() {
-  keeps_the_laws disturb
+  keeps_the_laws disturb disturb_and_repair
 }
 
 daemons() {
@@ -71,7 +60,8 @@ variables() {
   mapfile -t given < <(sed -nE 's/^( {4})?([a-z_0-9]+): ([0-9]+|true|false)$/--extra-vars=\2=\3/p' \
     playbooks/roles/*/defaults/main.yml inventory/group_vars/all.yml "$inventory")
   check "there are many variables" test ${#given[@]} -gt 40
-  ends_with 0 check playbooks/cluster.yml "${given[@]}"
+  # The lab's value is no number, so the list has the default.
+  ends_with 0 check playbooks/cluster.yml "${given[@]}" -e "jupyter_memory=$(variable jupyter_memory)"
 }
 
 watched() {
@@ -79,12 +69,12 @@ watched() {
   local patience=900 pool watcher project=$dir/project
   pool=$(variable container_cidr)
   mkdir "$project" && cp -r playbooks templates "$project"
-  (cd "$project" && "$plumb" apply playbooks/cluster.yml -i "$inventory") >"$dir/out" 2>&1
+  (cd "$project" && "$plumb" apply playbooks/cluster.yml -i "$inventory" "${extra_vars[@]}") >"$dir/out" 2>&1
   check "the project is applied" same $? 0
   sed -i 's/^http_proxy_port: .*/http_proxy_port: 8080/' "$project/playbooks/roles/cluster/defaults/main.yml"
-  check "the pool is deleted" calicoctl delete ipPool "$pool"
+  check "the pool is deleted" calicoctl "delete ipPool $pool"
   check "a member is stopped" on node2 systemctl stop etcd
-  (cd "$project" && exec "$plumb" watch playbooks/cluster.yml -i "$inventory" --repair --every 20s) >"$dir/out" 2>&1 &
+  (cd "$project" && exec "$plumb" watch playbooks/cluster.yml -i "$inventory" "${extra_vars[@]}" --repair --every 20s) >"$dir/out" 2>&1 &
   watcher=$!
   check "the member runs again" eventually on node2 systemctl is-active etcd
   check "the pool is back" eventually calicoctl "get ipPool | grep -F $pool"
@@ -199,6 +189,3 @@ moved() {
   inventory=$dir/moved.yml move_host "$old" "$new"
   move_host "$new" "$old"
 }
-
-main "$@"
-exit

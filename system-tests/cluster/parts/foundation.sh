@@ -1,27 +1,20 @@
-#!/bin/bash
-# Shows on the lab's three hosts what plumb promises about the foundation of the cluster, etcd and docker; system-tests/cluster/cluster shows
-# the whole of it:
+# shellcheck shell=bash
+# The parts of the suite network about its foundation, etcd and docker:
 #
 #   pristine   a check of three new hosts ends with status 2, fails nowhere and leaves every byte as it was
 #   bring_up   one apply makes etcd one cluster and docker one network over three new hosts
 #   again      the same command changes nothing, in two round trips or fewer for each play and host
-#   drift      a check names what was changed by hand, before and after; apply repairs only that
+#   edited     a check names what was changed by hand, before and after; apply repairs only that
 #   killed     a bring-up that is killed at any moment is listed as interrupted and continued, and no half-written file is left
 #
-# usage: system-tests/cluster/foundation [--name LAB] [PART...]     all parts by default; resets the lab's hosts
 # KILLS=n sets how often `killed` kills (5).
-# shellcheck disable=SC2317,SC2329 # the functions are called by name
-set -uo pipefail
+# shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
-here=$(dirname "$(readlink -f "$0")")/..
-readonly here
-readonly playbooks=(playbooks/etcd.yml playbooks/docker.yml)
-readonly all=(pristine bring_up again drift killed)
 # What plumb writes on the hosts, whole or not at all.
 readonly written=(/etc/systemd/system/etcd.service /etc/etcd/etcd.env
   /etc/systemd/system/etcd.service.d/plumb.conf /etc/docker/daemon.json /etc/systemd/system/docker.service.d/plumb.conf)
-# shellcheck source=../lib/accept.sh
-source "$here/lib/accept.sh"
+# How long an undisturbed bring-up has taken.
+bring_up_tenths=0
 
 # ---- what is shown
 
@@ -40,14 +33,17 @@ pristine() {
 }
 
 bring_up() {
+  local began
   reset_lab
+  began=$(millis)
   run apply >"$dir/out"
+  bring_up_tenths=$((($(millis) - began) / 100))
   check "apply ends with status 0" same "$status" 0
   cluster_works
+  leaves_stack_up
 }
 
 again() {
-  cluster_is_there
   run apply --report "json=$dir/report" >"$dir/out"
   check "a second apply ends with status 0" same "$status" 0
   check "it changes nothing" report nothing_to_do
@@ -57,8 +53,7 @@ again() {
   check "and finds nothing to do" report nothing_to_do
 }
 
-drift() {
-  cluster_is_there
+edited() {
   local unit drifted=(node0 "set mode and owner of the etcd binaries" node1 "configure and run dockerd" node2 "configure the cluster members")
   unit=$(on node2 systemctl show --property=FragmentPath --value etcd)
   on node0 chmod 0700 /usr/bin/etcdctl
@@ -88,10 +83,8 @@ drift() {
 # Moments are spread evenly, and random within their share: each part of a bring-up gets its turn.
 killed() {
   local kills=${KILLS:-5} number tenths pid whole id
-  reset_lab
-  whole=$(($(millis) / 100))
-  run apply >"$dir/out"
-  whole=$(($(millis) / 100 - whole))
+  ((bring_up_tenths)) || bring_up
+  whole=$bring_up_tenths
   for ((number = 0; number < kills; number++)); do
     reset_lab
     tenths=$((whole * number / kills + RANDOM % (whole / kills + 1)))
@@ -117,6 +110,7 @@ killed() {
     check "no temporary file is left" each_host no_leftovers
     check "etcd is one cluster" each_host three_members
   done
+  leaves_stack_up
 }
 
 # ---- how it is seen
@@ -169,10 +163,8 @@ nothing_half() {
 no_leftovers() {
   local found
   found=$(on "$1" 'find /etc /usr/local /var/lib/etcd /var/lib/plumb /root /tmp -xdev -iname "*plumb*" ! -name plumb.conf \
-    ! -path /var/lib/plumb 2>/dev/null; find /var/lib/plumb -type f ! -name applied ! -name managed ! -name temporary 2>/dev/null')
+    ! -name plumb-digests.conf ! -name plumb-addresses.conf ! -path /var/lib/plumb 2>/dev/null
+    find /var/lib/plumb -type f ! -name applied ! -name managed ! -name temporary ! -path "*/daemons/*.service/*" 2>/dev/null')
   echo "$found"
   [[ -z $found ]]
 }
-
-main "$@"
-exit

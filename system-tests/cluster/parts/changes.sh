@@ -1,7 +1,6 @@
-#!/bin/bash
-# Changes a running cluster through the settings of a linked project. After each part, the saved work is there and a check is clean.
+# shellcheck shell=bash
+# The parts of the suite project that change its running cluster. After each part, the saved work is there and a check is clean.
 #
-#   up         plumb init --cluster --linked, and plumb up on new hosts
 #   notebook   no zombie, no trash, and shared memory
 #   planned    one saved plan: a dockerd flag, a line of the Dockerfile, a package and a further image; on Mesos also an etcd setting,
 #              a pool, a service, and the notebook's host leaving the agents
@@ -9,38 +8,9 @@
 #   range      another container_cidr is refused, and works by the procedure that the refusal names; the member and the masters return
 #   backups    generations, what was set aside, and the age that plumb status accepts
 #   felix      a Felix that keeps crashing fails the run
-#
-# usage: [STACK=swarm] [LOG=FILE] system-tests/cluster/changes [--name LAB] [PART...]    all parts of the stack by default
-#   PLUMB names an installed plumb. PLUMB_PROJECT names the project, which is kept; only "up" writes it, if it is missing.
-# shellcheck disable=SC2317,SC2329 # the functions are called by name
-set -uo pipefail
-
-here=$(dirname "$(readlink -f "$0")")/..
-readonly here stack=${STACK:-mesos}
-readonly all=(up notebook planned moved range backups felix)
-[[ $stack == mesos ]] || defaults=(up notebook planned moved range backups)
-# shellcheck source=../lib/accept.sh
-source "$here/lib/accept.sh"
-# shellcheck source=../lib/notebook.sh
-source "$here/lib/notebook.sh"
-scheme=https
+# shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
 # ---- what is shown
-
-up() {
-  local project=${PLUMB_PROJECT:-$dir/project}
-  reset_lab
-  if [[ ! -e $project ]]; then
-    check "plumb init writes a project" "$plumb" init --cluster "$project" --linked --user deploy --stack "$stack" \
-      --hosts "$(address_of node0),$(address_of node1),$(address_of node2)"
-    (cd "$project" && edit_inventory)
-  fi
-  enter
-  plumb_ends 0 up
-  check "it prints no warning" lacks '^Warning'
-  is_whole
-  plumb_ends 0 status
-}
 
 notebook() {
   enter
@@ -142,6 +112,7 @@ backups() {
   find_notebook
   standby=$([[ $host == node0 ]] && echo node1 || echo node0)
   top=$(sed -n 's/^    notebook_dir: //p' inventory/hosts.yml)
+  top=${top:-${files%/*}}
   on "$standby" "runuser -u plumb-notebooks -- sh -c 'echo work >$top/files/last-save.txt'"
   check "a file of a standby is set aside" eventually on "$standby" "ls $top/history/set-aside/*/last-save.txt"
   set_variable backup_generations 2
@@ -176,34 +147,10 @@ felix() {
 
 # ---- helpers
 
-enter() {
-  cd "${PLUMB_PROJECT:-$dir/project}" || exit 1
-  [[ -e $dir/saved || ${FUNCNAME[1]} == up ]] || save thesis.txt
-}
-
-# The expected status, and the arguments of plumb.
-plumb_ends() {
-  "$plumb" "${@:2}" >"$dir/out" 2>&1
-  status=$?
-  [[ -z ${LOG-} ]] || cat <(echo "\$ plumb ${*:2}") "$dir/out" >>"$LOG"
-  check "plumb ${*:2} ends with status $1" same "$status" "$1"
-}
-
-is_whole() {
-  [[ -e $dir/saved ]] || save thesis.txt
-  check "the saved work is there" has_work
-  plumb_ends 0 up -C
-  check "no result is unknown" lacks 'unknown=[1-9]'
-}
-
 is_refused() {
   plumb_ends 6 up
   names "$1"
   check "nothing has changed" lacks 'changed=[1-9]'
-}
-
-lacks() {
-  ! grep -E -- "$1" "$dir/out"
 }
 
 in_notebook() {
@@ -219,5 +166,3 @@ set_variable() {
 set_group() {
   sed -i "/^    $1:/,/^    [a-z]/{/^        node/d; s/^      hosts:/&$(printf '\\n        %s:' "${@:2}")/}" inventory/hosts.yml
 }
-
-main "$@"

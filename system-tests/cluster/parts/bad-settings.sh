@@ -1,23 +1,7 @@
-#!/bin/bash
-# Gives each daemon of a running cluster a setting with which it does not start. The apply must quote the daemon's reason, leave all
-# files as they were, and restart it on one host only. Every proxy must still serve the notebook, and at the end a check must be clean.
-#
-# usage: [STACK=swarm] [LOG=FILE] system-tests/cluster/cluster-settings [--name LAB] [PART...]    all parts of the stack by default
-# shellcheck disable=SC2317,SC2329 # the functions are called by name
-set -uo pipefail
-
-here=$(dirname "$(readlink -f "$0")")/..
-readonly here stack=${STACK:-mesos}
-readonly all=(up etcd zookeeper master agent proxy reload docker units stopped clean)
-[[ $stack == mesos ]] || defaults=(up proxy reload docker clean)
-# shellcheck source=../lib/accept.sh
-source "$here/lib/accept.sh"
-# shellcheck source=../lib/notebook.sh
-source "$here/lib/notebook.sh"
-
-up() {
-  ends_with 0 apply playbooks/cluster.yml
-}
+# shellcheck shell=bash
+# The parts of the suite cluster that give a daemon a setting with which it does not start. The apply must quote the daemon's reason, leave
+# all files as they were, and restart it on one host only. Every proxy must still serve the notebook, and at the end a check must be clean.
+# shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
 settings() {
   on "$1" 'find /etc/{etcd,docker,zookeeper,mesos,http-proxy,systemd/system} -type f -printf "%p %m %U:%G " -exec sha256sum {} ";" 2>/dev/null | sort'
@@ -39,39 +23,39 @@ taken_back() {
   check "all hosts have their former files" diff "$dir/files" <(each_host settings)
   check "$1 runs on all hosts" each_host on systemctl is-active "$1"
   check "it has restarted on ${5-1} of them" same "$(each_host on systemctl show -P InvocationID "$1" | grep -cvxFf "$dir/processes")" "${5-1}"
-  ((failures)) || check "each proxy serves the notebook" eventually each_host serves_the_page
+  part_has_failed || check "each proxy serves the notebook" eventually each_host serves_the_page
 }
 
-etcd() {
+bad_etcd() {
   taken_back etcd etcd '{etcd_settings: {ETCD_HEARTBEAT_INTERVAL: "5000"}}' 'should be at least as 5 times'
 }
 
-zookeeper() {
+bad_zookeeper() {
   taken_back zookeeper zookeeper '{zookeeper_settings: {tickTime: 2s}}' 'NumberFormatException'
 }
 
-master() {
+bad_master() {
   taken_back mesos-master mesos '{mesos_master_flags: {credentials: /etc/mesos/missing}}' 'Failed to read credentials file'
 }
 
-agent() {
+bad_agent() {
   taken_back mesos-agent mesos '{mesos_agent_flags: {credential: /etc/mesos/missing}}' 'Failed to read credential'
 }
 
-proxy() {
+bad_proxy() {
   taken_back http-proxy proxy '{http_proxy_port: 88888}' 'options.port should be'
 }
 
-reload() {
+bad_reload() {
   taken_back docker docker '{docker_settings: {registry-mirrors: [no mirror]}}' 'invalid mirror' 0
 }
 
-docker() {
+bad_docker() {
   taken_back docker docker '{docker_settings: {log-driver: journald, log-opts: {max-size: 10m}}}' "unknown log opt 'max-size'"
 }
 
 # An earlier task writes the unit on all hosts. The second run must end as the first.
-units() {
+bad_units() {
   taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
   taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
 }
@@ -87,5 +71,3 @@ stopped() {
 clean() {
   ends_with 0 check playbooks/cluster.yml
 }
-
-main "$@"

@@ -1,36 +1,22 @@
-#!/bin/bash
-# Shows that the notebook's files survive each event while a job writes to SQLite and makes git commits: no commit older than a minute
+# shellcheck shell=bash
+# The parts of the suite notebook whose events happen while a job writes to SQLite and makes git commits: no commit older than a minute
 # leaves its branch, the database is sound, no deleted file returns, and one apply ends with 0.
 #
-#   up           the cluster comes up, or is brought up to date
 #   emptied      a standby loses its files and its history, and gets a file of its own
 #   crashed      the notebook's host is powered off, and returns after the notebook has moved
 #   partitioned  the notebook's host is cut off while its job continues, and returns after the notebook has moved
 #   updated      update.yml
 #   halted       update.yml stops at a host that does not recover
-#   restored     a backup, and its restore into the running cluster
-#   upgraded     one apply keeps the files and old versions of a cluster that RELEASE, a checkout of 0.3.0, has made. Not by default;
-#                the hosts must be new
-#
-# usage: [STACK=swarm] [LOG=FILE] system-tests/cluster/notebook-job [--name LAB] [PART...]    all parts by default
-# shellcheck disable=SC2317,SC2329 # the functions are called by name
-set -uo pipefail
-
-here=$(dirname "$(readlink -f "$0")")/..
-readonly here stack=${STACK:-mesos}
-readonly defaults=(up emptied crashed partitioned updated halted restored)
-readonly all=("${defaults[@]}" upgraded)
-# shellcheck source=../lib/accept.sh
-source "$here/lib/accept.sh"
-# shellcheck source=../lib/notebook.sh
-source "$here/lib/notebook.sh"
+#   merged       a backup, and its restore into the running cluster
+#   from_0_3     one apply keeps the files and old versions of a cluster that RELEASE, a checkout of 0.3.0, has made. Not by default
+# shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
 cell() {
   "$lab" ssh "$host" "docker exec -i $container sh -e" <<<"$1"
 }
 
 # Lets the job run for more than a minute, and notes the commits that must survive an event that follows now.
-begin() {
+start_job() {
   eventually api api >/dev/null 2>&1
   find_notebook
   cell 'rm -f /tmp/stop; touch deleted-before deleted-after'
@@ -78,12 +64,8 @@ moves_away() {
   check "the work continues there" work_goes_on
 }
 
-up() {
-  ends_with 0 apply playbooks/cluster.yml
-}
-
 emptied() {
-  begin
+  start_job
   on node0 "rm -rf $files/* $files/../history/*; runuser -u plumb-notebooks touch $files/stray"
   cell 'rm deleted-after'
   check "the notebook can read the standby's file" eventually cell 'ls earlier-versions/set-aside/*/stray'
@@ -93,16 +75,26 @@ emptied() {
 }
 
 crashed() {
-  begin
+  save lost.txt
+  start_job
+  local former=$host former_container=$container
   on "$host" poweroff --force --force 2>/dev/null &
   until grep -q "$host .* stopped" <("$lab" status); do sleep 1; done
   moves_away
+  [[ $stack == mesos ]] || ends_with 4 apply playbooks/cluster.yml
+  container=$former_container is_back
+  check "the page is served through node0" serves_page node0
+  check "the page is served through $host" serves_page "$host"
+  [[ $stack == swarm ]] || ends_with 0 check playbooks/cluster.yml --limit "!$former"
+  save lost.txt
   "$lab" up >"$dir/out" 2>&1
+  check "the host gets the newer file" eventually on "$former" "sha256sum $files/lost.txt | grep $(sha256sum <"$dir/saved/lost.txt" | cut -c -64)"
   finish
+  check "the work is there" has_work
 }
 
 partitioned() {
-  begin
+  start_job
   local link=vb-$machine_prefix$host former=$host
   ip link set "$link" nomaster
   moves_away
@@ -117,7 +109,7 @@ started() {
 }
 
 updated() {
-  begin
+  start_job
   local former=$host
   each_host started >"$dir/boots"
   cell 'rm deleted-after'
@@ -138,8 +130,8 @@ halted() {
   on node0 systemctl --quiet enable --now http-proxy
 }
 
-restored() {
-  begin
+merged() {
+  start_job
   local backup=(-e "backup_file=$dir/cluster.gpg" -e backup_password=for-this-test)
   cell 'rm deleted-after; echo work >lost'
   ends_with 0 apply playbooks/backup.yml "${backup[@]}"
@@ -155,11 +147,12 @@ restored() {
   check "a file that was lost after the backup is back" cell 'grep -x work lost'
 }
 
-upgraded() {
+from_0_3() {
   # The variables that the release knew. The stand-ins are those of this checkout.
   cp -r "${RELEASE:?}/inventory/group_vars" "$dir"
   awk 'NR == FNR { known[$1]; next } $1 in known' "$RELEASE/inventory/lab.yml" "$inventory" >"$dir/released.yml"
   local inventory=$dir/released.yml
+  reset_lab
   check "the release brings it up" env -C "$RELEASE" ./plumb apply playbooks/cluster.yml -i "$inventory" -e "stack=$stack"
   save thesis.txt
   check "it is copied" eventually on node0 test -s "$files/thesis.txt"
@@ -173,6 +166,3 @@ upgraded() {
   check "the notebook can read the old version" cmp "$dir/first" <(cell 'cat earlier-versions/old-versions/*_node0/thesis.txt')
   ends_with 0 check playbooks/cluster.yml
 }
-
-main "$@"
-exit
