@@ -5,7 +5,6 @@ Each job gets a new, detached clone: on GitHub another user owns it, on GitLab e
 
 import hashlib
 import json
-import os
 import re
 import shutil
 import subprocess
@@ -14,9 +13,8 @@ from typing import Any
 
 import yaml  # type: ignore
 
-ROOT = Path(__file__).resolve().parents[2]
-PLUMB = os.environ.get("PLUMB", str(ROOT / "plumb"))
-LABS = Path(os.environ.get("PLUMB_LAB_DIR", "/var/lib/plumb-lab"))
+from lab import LABS, PLUMB, ROOT, Lab
+
 GH = """#!/bin/bash
 case $1 in
   api) jq -r "$4" "$API/${2#repos/team/project/}" ;;
@@ -36,21 +34,6 @@ def load(name: str | Path) -> Any:
 def write(file: Path, text: str) -> None:
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(text)
-
-
-class Lab:
-    def __init__(self, name: str) -> None:
-        self.name, self.directory = name, LABS / "labs" / name
-
-    def run(self, *words: str) -> str:
-        return output(ROOT / "lab/lab", "--name", self.name, *words)
-
-    def forget_twins(self, project: Path) -> None:
-        """Removes the lab of a project's twins, if PLUMB_LAB had the name of this lab."""
-        Lab(f"{self.name[:16]}-twins-{hashlib.sha256(bytes(project)).hexdigest()[:8]}").run("down", "--forget")
-
-    def address(self, host: str) -> str:
-        return str(load(self.directory / "inventory.yml")["cluster"]["hosts"][host]["ansible_host"])
 
 
 class Repository:
@@ -104,7 +87,7 @@ class Service:
         ended = subprocess.run(
             ["unshare", "--mount", "bash", "-eo", "pipefail", "-c", "mount --bind ../home /root\n" + script],
             env={"HOME": "/root", "PATH": f"{self.work}/bin:/usr/bin:/bin:/usr/sbin:/sbin", "PLUMB_LAB": self.lab.name, "PLUMB_LAB_DIR": str(LABS),
-                 "LC_ALL": "C.UTF-8", **variables},
+                 "PLUMB_LAB_CLOSED": "yes", "LC_ALL": "C.UTF-8", **variables},
             cwd=self.clone, check=False, text=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         self.log += ended.stdout
         return ended.returncode
@@ -143,8 +126,8 @@ class GitHub(Service):
         (self.work / "bin/gh").chmod(0o755)
         values = {f"env.{key}": value for key, value in self.source.items()} | {"github.token": "token", "inputs.command": command, "inputs.digest": self.digest}
         if name != "twins":
-            values |= {"secrets.SSH_KEY": (self.lab.directory / "key").read_text(), "secrets.PLUMB_PLAN_KEY": "a-long-random-text",
-                       "secrets.VAULT_PASSWORD": self.vault_password, "vars.KNOWN_HOSTS": (self.lab.directory / "known_hosts").read_text()}
+            values |= {"secrets.SSH_KEY": self.lab.key.read_text(), "secrets.PLUMB_PLAN_KEY": "a-long-random-text",
+                       "secrets.VAULT_PASSWORD": self.vault_password, "vars.KNOWN_HOSTS": self.lab.known_hosts.read_text()}
         if request:
             values["github.event.pull_request.head.sha"] = self.repository.git("rev-parse", request)
             self.repository.git("checkout", "-qB", "merge", "main")
@@ -195,7 +178,7 @@ class GitLab(Service):
         if request:
             variables["CI_MERGE_REQUEST_DIFF_BASE_SHA"] = self.repository.git("merge-base", "main", request)
         if name != "twins":
-            variables |= {"SSH_KEY": str(shutil.copy(self.lab.directory / "key", self.work)), "KNOWN_HOSTS": str(self.lab.directory / "known_hosts"),
+            variables |= {"SSH_KEY": str(shutil.copy(self.lab.key, self.work)), "KNOWN_HOSTS": str(self.lab.known_hosts),
                           "READ_TOKEN": "token", "PLUMB_PLAN_KEY": "a-long-random-text"}
             if self.vault_password:
                 write(self.work / "vault", self.vault_password)

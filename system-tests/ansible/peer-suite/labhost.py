@@ -5,10 +5,12 @@ import json
 import os
 import shlex
 import subprocess
+import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-LAB = HERE.parents[2] / "lab/lab"
+sys.path.insert(0, str(HERE.parents[1] / "lib"))
+from lab import Lab
 
 # Some tests name public addresses. Only the lab and Debian's packages stay reachable.
 ISOLATE = r"""
@@ -58,11 +60,10 @@ class LabHost:
         self.last_program = None
 
     @classmethod
-    def first(cls, count, lab, release):
-        for number in range(count):
-            wanted = ["--release", str(release)] if release else []
-            subprocess.run([LAB, "--name", lab, "up", "--closed", *wanted, f"node{number}"], check=True, stdout=subprocess.DEVNULL)
-        return [cls(lab, host) for host in json.loads(subprocess.check_output([LAB, "--name", lab, "status", "--json"]))["hosts"][:count]]
+    def first(cls, count, name, release):
+        lab = Lab(name)
+        lab.up(*(f"node{number}" for number in range(count)), release=release)
+        return [cls(lab, host) for host in lab.hosts()[:count]]
 
     def inventory(self, local):
         if local:
@@ -87,7 +88,7 @@ class LabHost:
         return setup.get("variables", {}) | (json.loads(self.run(setup["host_variables"])) if "host_variables" in setup else {})
 
     def replace(self, setup, archive):
-        subprocess.run([LAB, "--name", self.lab, "reset", self.status["name"]], check=True, capture_output=True)
+        self.lab.reset(self.status["name"])
         # Not over SSH, which would encrypt hundreds of megabytes.
         inside = ["nsenter", f"--root={self.process(self.run(ISOLATE + NAMESPACE))}/root", "--wd=/", "env", "-C", "/", "tar", "-P", "--numeric-owner"]
         if archive.exists():
@@ -118,7 +119,7 @@ class LabHost:
         return changed
 
     def ssh(self, command, **streams):
-        subprocess.run([LAB, "--name", self.lab, "ssh", self.status["name"], command], check=True, **streams)
+        subprocess.run(self.lab.ssh_command(self.status["name"], command), check=True, **streams)
 
     def run(self, script):
-        return subprocess.check_output([LAB, "--name", self.lab, "ssh", self.status["name"], "sh"], input=script, text=True, errors="replace")
+        return self.lab.output(self.status["name"], "sh", stdin=script)

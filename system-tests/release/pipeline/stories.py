@@ -1,30 +1,12 @@
-#!/usr/bin/env python3
-"""Takes a team's merges through the recipes of docs/ci. After each situation, the host must be at main.
+"""A team's merges. After each situation, the host must be at main."""
 
-usage: system-tests/release/pipeline [--name LAB] [github] [gitlab] [twins] [build]
-
-It replaces the lab's node1. "twins" runs the job of that name, and "build" builds the last commit with Maven.
-"""
-
-import argparse
 import os
 import shutil
-import sys
-import tempfile
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lib"))
-from recipes import (  # type: ignore
-    PLUMB,
-    ROOT,
-    GitHub,
-    GitLab,
-    Lab,
-    Repository,
-    Service,
-    output,
-    write,
-)
+from recipes import Repository, Service, output, write  # type: ignore
+
+from lab import PLUMB, ROOT, Lab  # type: ignore
 
 HOST = "node1"
 VARS = "group_vars/all/main.yml"
@@ -98,7 +80,7 @@ class Story:
         self.expect("it is applied after the approval", self.service.job("approve") == 0)
 
     def state(self) -> str:
-        return self.service.lab.run("ssh", HOST, "cat /etc/shop.conf /etc/motd /etc/issue.net /etc/passwd 2>&1; systemctl is-active shop || true")
+        return self.service.lab.output(HOST, "cat /etc/shop.conf /etc/motd /etc/issue.net /etc/passwd 2>&1; systemctl is-active shop || true")
 
     def is_at_main(self, *words: str) -> None:
         state = self.state()
@@ -106,7 +88,7 @@ class Story:
 
     def merges(self) -> None:
         service = self.service
-        service.lab.run("reset", HOST)
+        service.lab.reset(HOST)
         self.needs_approval("the first push")
         self.propose(person=("[ann]", "[ann, bob]"), notice=("old notice", "new notice"), banner=("old banner", "new banner"))
         service.merge("person")
@@ -130,7 +112,7 @@ class Story:
         self.propose(risk=("mode: busy", "mode: risky"))
         service.merge("risk")
         self.deploys("a change whose service dies later")
-        service.lab.run("ssh", HOST, "touch /run/night; ! systemctl restart shop 2>/dev/null")
+        service.lab.output(HOST, "touch /run/night; ! systemctl restart shop 2>/dev/null")
         self.expect("the job for drift fails", service.job("drift") != 0)
         self.propose(revert=("mode: risky", "mode: busy"))
         service.merge("revert")
@@ -150,27 +132,3 @@ class Story:
         self.expect("a revision is built", service.job("manual", command="version") == 0 and revision[:7] in service.log)
         service.source["PLUMB_REPOSITORY"] = "file:///missing"
         self.expect("the next job takes it from the cache", service.job("manual", command="version") == 0)
-
-
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--name", default=os.environ.get("PLUMB_LAB", "pipeline"))
-    parser.add_argument("parts", nargs="*", default=["github", "gitlab", "twins", "build"])
-    options = parser.parse_args()
-    lab = Lab(options.name)
-    lab.run("up", "--closed", HOST)
-    stories = {"github": [(GitHub, Story.merges)], "gitlab": [(GitLab, Story.merges)],
-               "twins": [(GitHub, Story.twins), (GitLab, Story.twins)], "build": [(GitHub, Story.build)]}
-    passed = True
-    for kind, tell in (each for part in options.parts for each in stories[part]):
-        with tempfile.TemporaryDirectory() as name:
-            work = Path(name)
-            story = Story(kind(work, project(work, lab), lab, "open sesame"))
-            tell(story)
-            passed &= story.passed
-            lab.forget_twins(story.service.clone)
-    return 0 if passed else 1
-
-
-if __name__ == "__main__":
-    sys.exit(main())

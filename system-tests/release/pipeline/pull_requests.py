@@ -1,24 +1,16 @@
-#!/usr/bin/env python3
-"""Takes the pull requests of requests.yml through the recipes of docs/ci, GitHub's and GitLab's in turn.
+"""The pull requests of requests.yml, through GitHub's and GitLab's recipes in turn."""
 
-usage: system-tests/release/pull-requests/run [--name LAB] [broken] [good]
-
-It replaces the lab's node1.
-"""
-
-import argparse
 import json
-import os
 import shutil
 import sys
-import tempfile
 from pathlib import Path
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "lib"))
-from recipes import ROOT, GitHub, GitLab, Lab, Repository, Service, load  # type: ignore
+from recipes import GitHub, GitLab, Repository, Service, load  # type: ignore
+from stories import HOST
 
-HOST = "node1"
+from lab import ROOT, Lab  # type: ignore
+
 # Without what daemons write, and what the labs share.
 SNAPSHOT = r"""find /etc /usr /srv /home /root /opt /var /run/nginx.pid \( -path /srv/lab-base -o -path /opt/lab -o -path /var/log/journal \
     -o -path /var/cache/apt/archives -o -path /var/lib/systemd -o -path /var/lib/postgresql -o -path /var/log/postgresql \) -prune -o -printf '%p %y %m %U:%G %s %C@ %l\n'
@@ -28,11 +20,9 @@ SNAPSHOT = r"""find /etc /usr /srv /home /root /opt /var /run/nginx.pid \( -path
 class Team:
     """A repository with the example, and the runners of its jobs."""
 
-    def __init__(self, work: Path, name: str) -> None:
-        lab = Lab(name)
-        self.on_lab = lab.run
-        self.on_lab("up", "--closed", HOST)
-        self.on_lab("reset", HOST)
+    def __init__(self, work: Path, lab: Lab) -> None:
+        self.lab = lab
+        lab.reset(HOST)
         origin = work / "origin"
         shutil.copytree(ROOT / "examples/server", origin)
         (origin / "hosts.yml").write_text(json.dumps({"all": {"hosts": {HOST: {"ansible_host": lab.address(HOST), "ansible_user": "deploy"}}}}))
@@ -67,7 +57,7 @@ def show(word: str, title: str, report: dict[str, Any]) -> None:
 
 
 def broken(team: Team, requests: list[dict[str, Any]]) -> bool:
-    before = set(team.on_lab("ssh", HOST, SNAPSHOT).splitlines())
+    before = set(team.lab.output(HOST, SNAPSHOT).splitlines())
     caught = 0
     for number, request in enumerate(requests):
         team.propose(request)
@@ -75,7 +65,7 @@ def broken(team: Team, requests: list[dict[str, Any]]) -> bool:
         fails = report["run"]["exit_status"] == 3 and any(each["result"] == "failed" for each in report.get("validations", []))
         caught += fails
         show("caught" if fails else "MISSED", request["title"], report)
-    changed = before ^ set(team.on_lab("ssh", HOST, SNAPSHOT).splitlines())
+    changed = before ^ set(team.lab.output(HOST, SNAPSHOT).splitlines())
     print(f"# {caught} of {len(requests)} broken ones fail the check; {len(changed)} of {len(before)} entries of the host differ", *sorted(changed), sep="\n")
     return caught >= 18 and not changed
 
@@ -97,25 +87,20 @@ def good(team: Team, requests: list[dict[str, Any]]) -> bool:
     # YAML 1.1 reads the key "on" as true.
     prune, undo = load("docs/ci/github.yml")[True]["workflow_dispatch"]["inputs"]["command"]["options"][2:]
     in_sync = team.ended(team.job("drift"), 0)
-    pruned = team.ended(team.job("manual", 0, prune), 0) and "1.0/index" not in team.on_lab("ssh", HOST, "find /srv/shop")
-    undone = team.ended(team.job("manual", 0, undo), 0) and "1.0/index" in team.on_lab("ssh", HOST, "find /srv/shop")
+    pruned = team.ended(team.job("manual", 0, prune), 0) and "1.0/index" not in team.lab.output(HOST, "find /srv/shop")
+    undone = team.ended(team.job("manual", 0, undo), 0) and "1.0/index" in team.lab.output(HOST, "find /srv/shop")
     print(f"# in sync: {in_sync}; the old release is pruned: {pruned}; that is undone: {undone}")
     return applied == len(requests) and unknown <= 2 and in_sync and pruned and undone
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--name", default=os.environ.get("PLUMB_LAB", "requests"))
-    parser.add_argument("parts", nargs="*", default=["broken", "good"])
-    options = parser.parse_args()
-    requests = load("system-tests/release/pull-requests/requests.yml")
-    with tempfile.TemporaryDirectory() as work:
-        team = Team(Path(work), options.name)
-        if not (team.ended(team.job("drift"), 2) and team.ended(team.job("manual", 0, "apply site.yml"), 0)):
-            return 1
-        passed = [{"broken": broken, "good": good}[part](team, requests[part]) for part in options.parts]
-    return 0 if all(passed) else 1
+# The good ones are merged, so they come last.
+KINDS = {"broken": broken, "good": good}
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+def try_requests(work: Path, lab: Lab, kinds: list[str]) -> bool:
+    requests = load(Path(__file__).with_name("requests.yml"))
+    team = Team(work, lab)
+    if not (team.ended(team.job("drift"), 2) and team.ended(team.job("manual", 0, "apply site.yml"), 0)):
+        return False
+    passed = [KINDS[kind](team, requests[kind]) for kind in kinds]
+    return all(passed)
