@@ -52,94 +52,97 @@ runs:
         key: plumb-${{ inputs.revision }}
     - id: run
       shell: bash
+      # These replace the job's variables of the same names, also if an input is empty.
       env:
-        COMMAND: ${{ inputs.command }}
-        ARCHIVE: ${{ inputs.archive }}
-        SHA256: ${{ inputs.sha256 }}
-        REPOSITORY: ${{ inputs.repository }}
-        REVISION: ${{ inputs.revision }}
-        REQUIREMENTS: ${{ inputs.requirements }}
-        VAULT_PASSWORD: ${{ inputs.vault-password }}
-        KEY: ${{ inputs.key }}
-        KNOWN_HOSTS: ${{ inputs.known-hosts }}
-        PLUMB_PLAN_KEY: ${{ inputs.plan-key }}
-        FAIL_ON_DRIFT: ${{ inputs.fail-on-drift }}
+        PLUMB_INPUT_COMMAND: ${{ inputs.command }}
+        PLUMB_INPUT_ARCHIVE: ${{ inputs.archive }}
+        PLUMB_INPUT_SHA256: ${{ inputs.sha256 }}
+        PLUMB_INPUT_REPOSITORY: ${{ inputs.repository }}
+        PLUMB_INPUT_REVISION: ${{ inputs.revision }}
+        PLUMB_INPUT_REQUIREMENTS: ${{ inputs.requirements }}
+        PLUMB_INPUT_VAULT_PASSWORD: ${{ inputs.vault-password }}
+        PLUMB_INPUT_KEY: ${{ inputs.key }}
+        PLUMB_INPUT_KNOWN_HOSTS: ${{ inputs.known-hosts }}
+        PLUMB_INPUT_PLAN_KEY: ${{ inputs.plan-key }}
+        PLUMB_INPUT_FAIL_ON_DRIFT: ${{ inputs.fail-on-drift }}
       run: |
         set +e -uo pipefail # plumb exits with 2 for pending changes
+        # plumb gets the job's variables, so those of this script begin with an underscore, and no program gets the inputs.
+        export -n "${!PLUMB_INPUT_@}"
+        [ -z "$PLUMB_INPUT_PLAN_KEY" ] || export PLUMB_PLAN_KEY=$PLUMB_INPUT_PLAN_KEY
         refuse() {
           echo "::error::$1"
           echo status=5 >>"$GITHUB_OUTPUT"
           exit 5
         }
         # The words of the command, by the shell's rules for quotes, backslashes and comments.
-        words=() word='' begun='' quote='' text=${COMMAND//$'\r\n'/$'\n'}$'\n'
-        for ((i = 0; i < ${#text}; i++)); do
-          char=${text:i:1}
-          case $quote$char in
-            \'\' | \"\") quote='' ;;
-            \' | \") quote=$char begun=1 ;;
+        _words=() _word='' _begun='' _quote='' _text=${PLUMB_INPUT_COMMAND//$'\r\n'/$'\n'}$'\n'
+        for ((_i = 0; _i < ${#_text}; _i++)); do
+          _char=${_text:_i:1}
+          case $_quote$_char in
+            \'\' | \"\") _quote='' ;;
+            \' | \") _quote=$_char _begun=1 ;;
             \\ | \"\\)
-              i=$((i + 1))
-              char=${text:i:1}
-              case $quote$char in
+              _i=$((_i + 1))
+              _char=${_text:_i:1}
+              case $_quote$_char in
                 *$'\n') ;;
-                \"[!\"\\\$\`]) word+=\\$char ;;
-                *) word+=$char begun=1 ;;
+                \"[!\"\\\$\`]) _word+=\\$_char ;;
+                *) _word+=$_char _begun=1 ;;
               esac
               ;;
             ' ' | $'\t' | $'\n')
-              [ -z "$begun" ] || words+=("$word")
-              word='' begun=''
+              [ -z "$_begun" ] || _words+=("$_word")
+              _word='' _begun=''
               ;;
             \{)
               # JSON without quotes around it keeps its own.
-              json=${text:i} json=${json%%[$' \t\n']*}
-              [[ $json == \{\"*\} ]] || json=$char
-              word+=$json begun=1 i=$((i + ${#json} - 1))
+              _json=${_text:_i} _json=${_json%%[$' \t\n']*}
+              [[ $_json == \{\"*\} ]] || _json=$_char
+              _word+=$_json _begun=1 _i=$((_i + ${#_json} - 1))
               ;;
-            \#) if [ -n "$begun" ]; then word+=$char; else until [ "${text:i:1}" = $'\n' ]; do i=$((i + 1)); done; fi ;;
-            *) word+=$char begun=1 ;;
+            \#) if [ -n "$_begun" ]; then _word+=$_char; else until [ "${_text:_i:1}" = $'\n' ]; do _i=$((_i + 1)); done; fi ;;
+            *) _word+=$_char _begun=1 ;;
           esac
         done
-        [ -z "$quote" ] || refuse "The input command has a quote that is not closed."
-        [ -z "$begun" ] || words+=("$word")
-        [ "${#words[@]}" != 0 ] || refuse "The input command is empty."
-        if [ -z "$ARCHIVE" ] && [ -n "${REVISION-}" ]; then
-          [[ $REVISION =~ ^[0-9a-f]{40,64}$ ]] || refuse "The input revision must be the full hash of a commit, because the build is cached."
-          ARCHIVE=$RUNNER_TEMP/plumb-build/$REVISION.tar.gz
-          [ -e "$ARCHIVE" ] || (
-            mkdir -p "${ARCHIVE%/*}" && cd "$(mktemp -d)" && git init -q && git fetch -q --depth 1 -- "${REPOSITORY-}" "$REVISION" &&
-              git checkout -q FETCH_HEAD && mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true package && mv target/plumb-*.tar.gz "$ARCHIVE"
+        [ -z "$_quote" ] || refuse "The input command has a quote that is not closed."
+        [ -z "$_begun" ] || _words+=("$_word")
+        [ "${#_words[@]}" != 0 ] || refuse "The input command is empty."
+        if [ -z "$PLUMB_INPUT_ARCHIVE" ] && [ -n "${PLUMB_INPUT_REVISION-}" ]; then
+          [[ $PLUMB_INPUT_REVISION =~ ^[0-9a-f]{40,64}$ ]] || refuse "The input revision must be the full hash of a commit, because the build is cached."
+          PLUMB_INPUT_ARCHIVE=$RUNNER_TEMP/plumb-build/$PLUMB_INPUT_REVISION.tar.gz
+          [ -e "$PLUMB_INPUT_ARCHIVE" ] || (
+            mkdir -p "${PLUMB_INPUT_ARCHIVE%/*}" && cd "$(mktemp -d)" && git init -q && git fetch -q --depth 1 -- "${PLUMB_INPUT_REPOSITORY-}" "$PLUMB_INPUT_REVISION" &&
+              git checkout -q FETCH_HEAD && mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true package && mv target/plumb-*.tar.gz "$PLUMB_INPUT_ARCHIVE"
           ) || refuse "plumb cannot be built. Check the inputs repository and revision; the runner needs Maven."
         fi
-        if [ -n "$ARCHIVE" ]; then
+        if [ -n "$PLUMB_INPUT_ARCHIVE" ]; then
           mkdir -p "$RUNNER_TEMP/plumb"
-          case $ARCHIVE in
-            http*) curl -fsSL "$ARCHIVE" ;;
-            *) cat "$ARCHIVE" ;;
+          case $PLUMB_INPUT_ARCHIVE in
+            http*) curl -fsSL "$PLUMB_INPUT_ARCHIVE" ;;
+            *) cat "$PLUMB_INPUT_ARCHIVE" ;;
           esac >"$RUNNER_TEMP/plumb-archive" || refuse "The archive of plumb cannot be read."
-          [ -z "${SHA256-}" ] || echo "$SHA256  $RUNNER_TEMP/plumb-archive" | sha256sum --check --status || refuse "The archive of plumb has another digest than the input sha256."
+          [ -z "${PLUMB_INPUT_SHA256-}" ] || echo "$PLUMB_INPUT_SHA256  $RUNNER_TEMP/plumb-archive" | sha256sum --check --status || refuse "The archive of plumb has another digest than the input sha256."
           tar xzf "$RUNNER_TEMP/plumb-archive" -C "$RUNNER_TEMP/plumb" --strip-components 1 || refuse "The archive of plumb cannot be read."
           PATH=$RUNNER_TEMP/plumb:$PATH
         fi
         command -v plumb >/dev/null || refuse "plumb is not installed. Set the inputs repository and revision, or archive."
-        [ ! -e "${REQUIREMENTS-}" ] || ansible-galaxy install -r "$REQUIREMENTS" || refuse "ansible-galaxy cannot install the requirements."
+        [ ! -e "${PLUMB_INPUT_REQUIREMENTS-}" ] || ansible-galaxy install -r "$PLUMB_INPUT_REQUIREMENTS" || refuse "ansible-galaxy cannot install the requirements."
         trap 'rm -f "$RUNNER_TEMP"/plumb-{key,vault}' EXIT
-        login=() vault=()
-        if [ -n "$KEY" ]; then
-          (umask 077 && printf '%s\n' "$KEY" >"$RUNNER_TEMP/plumb-key")
-          login=(--private-key "$RUNNER_TEMP/plumb-key")
+        _login=() _vault=()
+        if [ -n "$PLUMB_INPUT_KEY" ]; then
+          (umask 077 && printf '%s\n' "$PLUMB_INPUT_KEY" >"$RUNNER_TEMP/plumb-key")
+          _login=(--private-key "$RUNNER_TEMP/plumb-key")
         fi
-        if [ -n "${VAULT_PASSWORD-}" ]; then
-          (umask 077 && printf '%s\n' "$VAULT_PASSWORD" >"$RUNNER_TEMP/plumb-vault")
-          vault=(--vault-password-file "$RUNNER_TEMP/plumb-vault") login+=("${vault[@]}")
+        if [ -n "${PLUMB_INPUT_VAULT_PASSWORD-}" ]; then
+          (umask 077 && printf '%s\n' "$PLUMB_INPUT_VAULT_PASSWORD" >"$RUNNER_TEMP/plumb-vault")
+          _vault=(--vault-password-file "$RUNNER_TEMP/plumb-vault") _login+=("${_vault[@]}")
         fi
-        unset KEY VAULT_PASSWORD
-        if [ -n "$KNOWN_HOSTS" ]; then
+        if [ -n "$PLUMB_INPUT_KNOWN_HOSTS" ]; then
           # As ssh does, plumb reads the user's home directory. In a job that runs in a container, HOME is another one.
-          home=$(unset HOME && echo ~)
-          mkdir -p "$home/.ssh"
-          printf '%s\n' "$KNOWN_HOSTS" >>"$home/.ssh/known_hosts"
+          _home=$(unset HOME && echo ~)
+          mkdir -p "$_home/.ssh"
+          printf '%s\n' "$PLUMB_INPUT_KNOWN_HOSTS" >>"$_home/.ssh/known_hosts"
         fi
         if [ "$EUID" = 0 ] && [ ! -O . ]; then
           # In a container, root runs in the checkout of the runner's user. As after sudo, plumb and git trust that user.
@@ -149,28 +152,28 @@ runs:
         fi
         # An earlier step of the job may have left it.
         rm -f "$RUNNER_TEMP/plumb.md"
-        reports=(--report github=- --report markdown="$RUNNER_TEMP/plumb.md")
-        case ${words[0]} in
-          apply | check | graph | plan | prune | run | undo | unlock | up | watch) words+=(${login[@]+"${login[@]}"} "${reports[@]}") ;;
-          facts | record | status | test) words+=(${login[@]+"${login[@]}"}) ;;
-          fleet | runs) words+=("${reports[@]}") ;;
-          inventory | vars) words+=(${vault[@]+"${vault[@]}"}) ;;
+        _reports=(--report github=- --report markdown="$RUNNER_TEMP/plumb.md")
+        case ${_words[0]} in
+          apply | check | graph | plan | prune | run | undo | unlock | up | watch) _words+=(${_login[@]+"${_login[@]}"} "${_reports[@]}") ;;
+          facts | record | status | test) _words+=(${_login[@]+"${_login[@]}"}) ;;
+          fleet | runs) _words+=("${_reports[@]}") ;;
+          inventory | vars) _words+=(${_vault[@]+"${_vault[@]}"}) ;;
           lint)
-            [[ " ${words[*]}" == *' --format'* ]] || words+=(--format github)
-            words+=(${vault[@]+"${vault[@]}"})
+            [[ " ${_words[*]}" == *' --format'* ]] || _words+=(--format github)
+            _words+=(${_vault[@]+"${_vault[@]}"})
             ;;
         esac
-        program=(plumb)
-        if [[ ${words[0]} == test && " ${words[*]} " == *' --base'[\ =]* ]]; then
-          words+=("${reports[@]}")
+        _program=(plumb)
+        if [[ ${_words[0]} == test && " ${_words[*]} " == *' --base'[\ =]* ]]; then
+          _words+=("${_reports[@]}")
           # Twins are containers, which only root can make.
-          [ "$EUID" = 0 ] || program=(sudo --preserve-env env "PATH=$PATH:/usr/sbin:/sbin" plumb)
+          [ "$EUID" = 0 ] || _program=(sudo --preserve-env env "PATH=$PATH:/usr/sbin:/sbin" plumb)
         fi
-        "${program[@]}" "${words[@]}"
-        status=$?
-        echo "status=$status" >>"$GITHUB_OUTPUT"
+        "${_program[@]}" "${_words[@]}"
+        _status=$?
+        echo "status=$_status" >>"$GITHUB_OUTPUT"
         [ ! -e "$RUNNER_TEMP/plumb.md" ] || cat "$RUNNER_TEMP/plumb.md" >>"$GITHUB_STEP_SUMMARY"
-        if [ "$status" = 2 ] && [ "$FAIL_ON_DRIFT" != true ]; then
-          status=0
+        if [ "$_status" = 2 ] && [ "$PLUMB_INPUT_FAIL_ON_DRIFT" != true ]; then
+          _status=0
         fi
-        exit "$status"
+        exit "$_status"

@@ -19,23 +19,23 @@ default:
     - |
       need() { command -v "$1" >/dev/null || (apt-get update -qq && apt-get install -qqy --no-install-recommends "${2:-$1}") || exit 1; }
       need curl && need git
-      work=$(mktemp -d) archive=$PWD/.plumb-build/$PLUMB_REVISION.tar.gz
+      _work=$(mktemp -d) _archive=$PWD/.plumb-build/$PLUMB_REVISION.tar.gz
       if [ -n "$PLUMB_ARCHIVE" ]; then
-        archive=$work/archive
-        curl -fsSL -o "$archive" "$PLUMB_ARCHIVE" && echo "$PLUMB_SHA256  $archive" | sha256sum --check || exit 1
-      elif [ ! -e "$archive" ]; then
+        _archive=$_work/archive
+        curl -fsSL -o "$_archive" "$PLUMB_ARCHIVE" && echo "$PLUMB_SHA256  $_archive" | sha256sum --check || exit 1
+      elif [ ! -e "$_archive" ]; then
         need mvn maven
         (mkdir -p .plumb-build && cd "$(mktemp -d)" && git init -q && git fetch -q --depth 1 -- "$PLUMB_REPOSITORY" "$PLUMB_REVISION" &&
-          git checkout -q FETCH_HEAD && mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true package && mv target/plumb-*.tar.gz "$archive") || exit 1
+          git checkout -q FETCH_HEAD && mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true package && mv target/plumb-*.tar.gz "$_archive") || exit 1
       fi
-      mkdir "$work/plumb" && tar xzf "$archive" -C "$work/plumb" --strip-components 1 || exit 1
-      export PATH=$work/plumb:$PATH
+      mkdir "$_work/plumb" && tar xzf "$_archive" -C "$_work/plumb" --strip-components 1 || exit 1
+      export PATH=$_work/plumb:$PATH
       install_roles() { [ ! -e requirements.yml ] || { need ansible-galaxy ansible-core && ansible-galaxy install --force -r requirements.yml; } || exit 1; }
       install_roles
-      login=''
+      _login=''
       if [ -n "${SSH_KEY-}" ]; then
         mkdir -p ~/.ssh && cp "$KNOWN_HOSTS" ~/.ssh/known_hosts && chmod 600 "$SSH_KEY" ${VAULT_PASSWORD:+"$VAULT_PASSWORD"} || exit 1
-        login="--private-key $SSH_KEY ${VAULT_PASSWORD:+--vault-password-file $VAULT_PASSWORD}"
+        _login="--private-key $SSH_KEY ${VAULT_PASSWORD:+--vault-password-file $VAULT_PASSWORD}"
       fi
 
 # It needs a privileged runner.
@@ -57,7 +57,7 @@ plan:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
   environment: {name: plan, action: verify}
   script:
-    - plumb plan site.yml --validate -o site.plan $login --report markdown=plan.md --report gitlab=quality.json --report junit=junit.xml
+    - plumb plan site.yml --validate -o site.plan $_login --report markdown=plan.md --report gitlab=quality.json --report junit=junit.xml
   allow_failure:
     exit_codes: 2
   artifacts:
@@ -83,15 +83,15 @@ deploy:
     - |
       need jq
       api() { curl -fsSL --header @<(echo "PRIVATE-TOKEN: $READ_TOKEN") "$CI_API_V4_URL/projects/$CI_PROJECT_ID/$1" "${@:2}"; }
-      for commit in $(git rev-list --first-parent --max-count 10 HEAD); do
-        number=$(api "repository/commits/$commit/merge_requests" | jq '[.[] | select(.state == "merged")][0].iid // empty')
-        [ -n "$number" ] || break
-        for ref in head merge; do
-          api "jobs/artifacts/refs%2Fmerge-requests%2F$number%2F$ref/raw/site.plan?job=plan" --create-dirs -o ".reviewed/$number-$ref" || true
+      for _commit in $(git rev-list --first-parent --max-count 10 HEAD); do
+        _number=$(api "repository/commits/$_commit/merge_requests" | jq '[.[] | select(.state == "merged")][0].iid // empty')
+        [ -n "$_number" ] || break
+        for _ref in head merge; do
+          api "jobs/artifacts/refs%2Fmerge-requests%2F$_number%2F$_ref/raw/site.plan?job=plan" --create-dirs -o ".reviewed/$_number-$_ref" || true
         done
       done
-    - plumb plan site.yml --validate -o site.plan $login --report markdown=plan.md || [ $? = 2 ]
-    - plumb apply --plan site.plan --reviewed .reviewed --allow-declared --safe $login
+    - plumb plan site.yml --validate -o site.plan $_login --report markdown=plan.md || [ $? = 2 ]
+    - plumb apply --plan site.plan --reviewed .reviewed --allow-declared --safe $_login
   allow_failure:
     exit_codes: 6
   artifacts:
@@ -107,14 +107,14 @@ approve:
       allow_failure: true
   script:
     - git fetch -q origin "$CI_DEFAULT_BRANCH" && git checkout -q --detach "$(cat .planned)" && install_roles
-    - plumb apply --plan site.plan --allow-unknown --safe $login
+    - plumb apply --plan site.plan --allow-unknown --safe $_login
 
 drift:
   environment: {name: production, action: verify}
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - plumb check site.yml $login --report junit=junit.xml
+    - plumb check site.yml $_login --report junit=junit.xml
   artifacts:
     when: always
     reports:
@@ -126,4 +126,4 @@ prune:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE == "web"
       when: manual
   script:
-    - plumb prune site.yml --yes $login
+    - plumb prune site.yml --yes $_login

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,23 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 class GitHubActionTest {
 
   @TempDir private Path directory;
+  private final Map<String, String> inputs = new HashMap<>();
+  private String plumb = "printf '<%s>' \"$@\"";
   private final Map<String, String> variables =
       new HashMap<>(
-          Map.of(
-              "ARCHIVE",
-              "",
-              "KEY",
-              "",
-              "KNOWN_HOSTS",
-              "",
-              "FAIL_ON_DRIFT",
-              "false",
-              "RUNNER_TEMP",
-              ".",
-              "GITHUB_OUTPUT",
-              "output",
-              "GITHUB_STEP_SUMMARY",
-              "summary"));
+          Map.of("RUNNER_TEMP", ".", "GITHUB_OUTPUT", "output", "GITHUB_STEP_SUMMARY", "summary"));
 
   @Test
   void takesAllLinesAndRemovesQuotes() throws Exception {
@@ -74,7 +63,7 @@ class GitHubActionTest {
 
   @Test
   void passesOnlyOptionsThatTheCommandHas() throws Exception {
-    variables.put("KEY", "key");
+    inputs.put("key", "key");
 
     assertThat(action("lint site.yml").out()).isEqualTo("<lint><site.yml><--format><github>");
     assertThat(List.of(action("prune site.yml").out(), action("undo last").out()))
@@ -84,7 +73,7 @@ class GitHubActionTest {
 
   @Test
   void doesNotReportAMissingArchiveAsDrift() throws Exception {
-    variables.put("ARCHIVE", "missing.tar.gz");
+    inputs.put("archive", "missing.tar.gz");
 
     assertThat(action("check site.yml").endedWith(5).out())
         .endsWith("::error::The archive of plumb cannot be read.\n");
@@ -112,10 +101,15 @@ class GitHubActionTest {
 
   private LabHosts.Ran action(String command) throws Exception {
     Path program = Files.createDirectories(directory.resolve("bin")).resolve("plumb");
-    Files.writeString(program, "#!/bin/sh\nprintf '<%s>' \"$@\"\n");
+    Files.writeString(program, "#!/bin/sh\n" + plumb + "\n");
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
     variables.put("PATH", program.getParent() + ":/usr/bin:/bin");
-    variables.put("COMMAND", command);
+    inputs.put("command", command);
+    // On a runner, the variables of a step override the job's, also for an absent input.
+    Pattern.compile("(\\w+): \\$\\{\\{ inputs\\.(\\S+) }}")
+        .matcher(Files.readString(Path.of("action.yml")))
+        .results()
+        .forEach(found -> variables.put(found.group(1), inputs.getOrDefault(found.group(2), "")));
     return bash(script());
   }
 
@@ -138,16 +132,36 @@ class GitHubActionTest {
   @Test
   void refusesAnArchiveWithAnotherDigest() throws Exception {
     Files.writeString(directory.resolve("plumb.tar.gz"), "");
-    variables.putAll(Map.of("ARCHIVE", "plumb.tar.gz", "SHA256", "0".repeat(64)));
+    inputs.putAll(Map.of("archive", "plumb.tar.gz", "sha256", "0".repeat(64)));
     assertThat(action("check site.yml").endedWith(5).out()).contains("another digest");
   }
 
   @Test
   void passesTheVaultPasswordInAFileThatItRemoves() throws Exception {
-    variables.put("VAULT_PASSWORD", "sesame");
+    inputs.put("vault-password", "sesame");
     assertThat(action("plan site.yml").out())
         .contains("<--vault-password-file><./plumb-vault>")
         .doesNotContain("sesame");
     assertThat(directory.resolve("plumb-vault")).doesNotExist();
+  }
+
+  @Test
+  void leavesTheVariablesOfTheJobAlone() throws Exception {
+    List<String> names =
+        List.of(
+            "COMMAND ARCHIVE SHA256 REPOSITORY REVISION REQUIREMENTS VAULT_PASSWORD KEY KNOWN_HOSTS PLUMB_PLAN_KEY FAIL_ON_DRIFT text login vault program"
+                .split(" "));
+    names.forEach(name -> variables.put(name, "job"));
+    plumb = "printenv " + String.join(" ", names);
+
+    assertThat(action("check site.yml").out()).isEqualTo("job\n".repeat(names.size()));
+  }
+
+  @Test
+  void passesNoSecretInputButTheKeyOfPlansAsAVariable() throws Exception {
+    inputs.putAll(Map.of("key", "sesame", "vault-password", "sesame", "plan-key", "sesame"));
+    plumb = "env | grep sesame";
+
+    assertThat(action("check site.yml").out()).isEqualTo("PLUMB_PLAN_KEY=sesame\n");
   }
 }
