@@ -27,6 +27,12 @@ make_host() {
   [[ -z ${PLUMB_LAB_DISK-} ]] || move_to_memory "$dir"
 }
 
+# Not with cp: that of uutils changes the mode of what a link leads to, and a host's links lead to files of this machine.
+copy_contents() { # FROM TO
+  local options=(--numeric-owner --xattrs '--xattrs-include=*')
+  tar -C "$1" "${options[@]}" --sparse --warning=no-file-ignored -cf - . | tar -C "$2" "${options[@]}" -xpf -
+}
+
 # A small disk, which a test can fill without harm to this machine. It outlasts a power-off of the host.
 move_to_memory() {
   mv "$1" "$1.new"
@@ -35,7 +41,7 @@ move_to_memory() {
     rmdir "$1"
     fail $exit_usage "PLUMB_LAB_DISK must be a size such as 2g; it is '$PLUMB_LAB_DISK'"
   }
-  cp -a "$1.new/." "$1"
+  copy_contents "$1.new" "$1"
   rm -rf "$1.new"
 }
 

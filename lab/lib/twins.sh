@@ -184,10 +184,10 @@ boot_state() { # STATE
   remove_hosts
   for host in "${twin_hosts[@]}"; do
     dir=$lab_dir/hosts/$host
-    mkdir -p "$dir"/{upper,work,root}
+    mkdir -p "$dir"/{upper,work,root,docker}
     echo "${base_dir##*/}" >"$dir/base"
     ln -s "$1/$host/upper" "$dir/state"
-    cp -a "$1/$host/docker" "$dir"
+    copy_contents "$1/$host/docker" "$dir/docker"
     link_packages "$cache_dir/apt" "$dir/apt"
   done
   start_twins

@@ -76,7 +76,11 @@ mount_view() {
     touch "$view_root/dev/$device"
     mount -n --bind "/dev/$device" "$view_root/dev/$device"
   done
-  cp -P /dev/fd /dev/stdin /dev/stdout /dev/stderr "$view_root/dev"
+  # With a copy of a link, uutils' cp changes the mode of what it leads to.
+  ln -s /proc/self/fd "$view_root/dev/fd"
+  ln -s fd/0 "$view_root/dev/stdin"
+  ln -s fd/1 "$view_root/dev/stdout"
+  ln -s fd/2 "$view_root/dev/stderr"
   mkdir -m 1777 "$view_root/dev/shm"
   mkdir "$view_root/dev/plumb-twins"
   mount -n --bind "$shared" "$view_root/dev/plumb-twins"

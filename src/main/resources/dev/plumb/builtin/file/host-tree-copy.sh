@@ -3,6 +3,7 @@
 # made where nobody else can interfere.
 
 # include remote/enter.sh
+# include remote/copy-tree.sh
 # include remote/place.sh
 # include remote/merge.sh
 own() { [ -z "$owner$group" ] || chown "$@" -- "$owner${group:+:$group}" . || exit; }
@@ -23,7 +24,8 @@ scratch
 mkdir files && cd files || exit
 if ! command -v tar >/dev/null && (cd -P /proc/self/fd/7 && mine && alone); then
   # cp uses paths, so it needs a tree in which nobody else can exchange a directory.
-  cp -R "$([ "$links" ] && echo -L || echo -P)" --preserve=mode,timestamps,links -- /proc/self/fd/7/. . 7<&7 || exit
+  preserve=--preserve=mode,timestamps,links
+  if [ "$links" ]; then cp -RL "$preserve" -- /proc/self/fd/7/. .; else copy_tree "$preserve" /proc/self/fd/7/. .; fi 7<&7 || exit
 else
   { ( cd -P /proc/self/fd/7 && tar -cf - $links . ) && : >../complete; } | tar -xopf - || exit
   [ -e ../complete ] || exit 1

@@ -1,6 +1,7 @@
 # title: create home directory of
 
 # include remote/enter.sh
+# include remote/copy-tree.sh
 # include unfinished-user-functions.sh
 IFS=: read -r _ _ uid gid _ home _ <<E
 $(getent passwd "$1")
@@ -15,7 +16,7 @@ entry_name=$(basename -- "$home")
 into "$entry_name"
 [ -O . ] && [ -z "$(ls -A)" ] || swapped "$home"
 set -e
-[ ! -d "$2" ] || cp -R -- "$2/." .
+[ ! -d "$2" ] || copy_tree -P "$2/." .
 (cd -P .. && set_label "./$entry_name")
 chmod "$mode" .
 chown -R "$uid:$gid" .

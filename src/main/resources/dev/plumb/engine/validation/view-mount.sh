@@ -35,9 +35,10 @@ mount -n -t proc -o ro proc "$root/proc" &&
   mount -n -t tmpfs -o size=96m,mode=755 plumb-view "$root/dev" && cd "$root/dev" || exit
 mount -n -t sysfs -o ro sysfs "$root/sys" 2>/dev/null || echo 'omitted /sys'
 # An unprivileged container cannot create devices.
-cp -a /dev/null /dev/zero /dev/random /dev/urandom . 2>/dev/null || for device in null zero random urandom; do
+cp -aL /dev/null /dev/zero /dev/random /dev/urandom . 2>/dev/null || for device in null zero random urandom; do
   true >"$device" && mount -n --bind "/dev/$device" "$device" || exit
 done
-cp -P /dev/fd /dev/stdin /dev/stdout /dev/stderr . 2>/dev/null
+# With a copy of a link, uutils' cp changes the mode of what it leads to, such as the host's /dev/null.
+ln -s /proc/self/fd fd && ln -s fd/0 stdin && ln -s fd/1 stdout && ln -s fd/2 stderr || exit
 mkdir -m 1777 shm && mkdir -m 700 plumb && cat >plumb/entries || exit
 exec chroot "$root" /bin/sh -c "$1"
