@@ -49,6 +49,9 @@ public interface RemoteHost extends AutoCloseable {
   /** Lets the next request of each user but the login user start with a new shell. */
   default void renewShells() {}
 
+  /** Begins another run on this connection: no earlier answer is used, so none can be outdated. */
+  default void beginRun() {}
+
   /**
    * Returns the public key of the last login in Base64, or an empty string if it had none. Empty if
    * that is not known.

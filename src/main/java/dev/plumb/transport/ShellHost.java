@@ -60,6 +60,11 @@ public class ShellHost implements RemoteHost {
   private final Map<RunAs, Shell> shells = new ConcurrentHashMap<>();
   private final Set<ShellProcess> streams = ConcurrentHashMap.newKeySet();
   private final AtomicInteger roundTrips = new AtomicInteger();
+  private volatile int roundTripsOfEarlierRuns;
+
+  /** The shells that have had no request since the current run began. */
+  private final Set<Shell> ofEarlierRun = ConcurrentHashMap.newKeySet();
+
   private final Set<Release> abandoned = ConcurrentHashMap.newKeySet();
 
   private volatile TransportObserver observer = TransportObserver.NONE;
@@ -75,7 +80,18 @@ public class ShellHost implements RemoteHost {
     this.link = link;
     this.limits = limits;
     this.memory = memory;
-    this.starter = new ShellStarter(target, link, limits, () -> roundTrips.get() > 0);
+    this.starter = new ShellStarter(target, link, limits, () -> roundTripsOfRun() > 0);
+  }
+
+  private int roundTripsOfRun() {
+    return roundTrips.get() - roundTripsOfEarlierRuns;
+  }
+
+  @Override
+  public void beginRun() {
+    roundTripsOfEarlierRuns = roundTrips.get();
+    ofEarlierRun.clear();
+    ofEarlierRun.addAll(shells.values());
   }
 
   @Override
@@ -383,8 +399,16 @@ public class ShellHost implements RemoteHost {
         if (request.steps().stream().anyMatch(Step.Lock.class::isInstance)) {
           shell.expectLock();
         }
+        boolean beginsRun = ofEarlierRun.remove(shell);
         Shell.Exchange exchange =
-            exchange(user, shell, () -> Script.of(request, starter.nonce(), limits, timing));
+            exchange(
+                user,
+                shell,
+                () -> {
+                  Script script = Script.of(request, starter.nonce(), limits, timing);
+                  // This round trip is counted already.
+                  return beginsRun ? script.beginningRun(roundTripsOfRun() > 1) : script;
+                });
         replies[place] = exchange.reply();
         timing.timed(request, exchange.stepTimes(), exchange.questionTimes());
         if (!exchange.unanswered().isEmpty()) {

@@ -158,6 +158,7 @@ public final class KeptHosts implements ConnectionPool {
       this.opened = kept.map(KeptLogin::opened).orElseGet(clock::instant);
       this.unexamined = kept.filter(_ -> warm.isPresent());
       this.earlierRoundTrips = host.roundTrips();
+      host.beginRun();
     }
 
     /** Replaces a kept login that differs from a new one. This is part of connecting. */
@@ -182,6 +183,7 @@ public final class KeptHosts implements ConnectionPool {
           opened = clock.instant();
         }
         earlierRoundTrips = host.roundTrips();
+        host.beginRun();
         host.observe(observer);
       }
       observer.connecting(

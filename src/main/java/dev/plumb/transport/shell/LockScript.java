@@ -13,6 +13,7 @@ final class LockScript {
   private LockScript() {}
 
   static final ShellScript FUNCTION = ShellScript.of(LockScript.class, "lock.sh");
+  static final ShellScript SEEN = ShellScript.of(LockScript.class, "lock-seen.sh");
 
   private static String fileName(HostName host) {
     return host.value().replaceAll("[^A-Za-z0-9.-]", "_");

@@ -136,6 +136,16 @@ public final class Script {
     return script;
   }
 
+  /**
+   * Makes a shell of an earlier run look at the lock first, as a new shell does.
+   *
+   * @param late whether other shells have answered questions of this run before
+   */
+  public Script beginningRun(boolean late) {
+    text.insert(0, "_late=" + (late ? "yes" : "") + "\n" + LockScript.SEEN.text());
+    return this;
+  }
+
   /** Returns the header line and the script, which are sent first. */
   public byte[] header() {
     byte[] body = Bytes.utf8(texts.definitions() + text).toArray();

@@ -23,10 +23,8 @@ if [ "$3" ]; then SSH_CONNECTION=$3; export SSH_CONNECTION; fi;
 PATH=${PATH:-/usr/bin:/bin}:/usr/local/sbin:/usr/sbin:/sbin; export PATH;
 case $1 in *here*) ;; *) cd || cd /; esac;
 
-# "$_seen" is the run that has the lock, with "+" if it still runs: see lock.sh.
-_seen=-; case $1 in late*) _late=yes; esac;
-# include lock-file.sh
-read -r _pid _seen _word <"$_lock" && kill -s 0 "$_pid" && _seen=$_seen+;
+case $1 in late*) _late=yes; esac;
+# include lock-seen.sh
 
 # Directories of loops and scripts that were killed are removed.
 # include remote/sweep.sh
