@@ -163,6 +163,7 @@ class ArchitectureTest {
           row(
               "project.catalog",
               "The list of all modules; modules from jars",
+              "module.internal",
               "module",
               "builtin..",
               "host.*",

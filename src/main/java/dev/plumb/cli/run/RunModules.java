@@ -7,11 +7,10 @@ import dev.plumb.cli.option.ProjectSettings.ModuleLocations;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.PlumbModule;
+import dev.plumb.module.internal.ReservedNames;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.catalog.ModuleJars;
 import dev.plumb.project.catalog.Modules;
-import dev.plumb.project.playbook.Keyword;
-import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.yamlmodule.DeclaredModules;
 import dev.plumb.transport.ControlMachine;
 import dev.plumb.value.Value;
@@ -98,13 +97,28 @@ public final class RunModules {
                 .distinct()
                 .toList(),
             locations.directories());
-    if (directories.isEmpty()) {
+    if (directories.isEmpty() && locations.jars().isEmpty()) {
       return compiled;
     }
-    Set<String> reserved = new HashSet<>(new ModuleRegistry(compiled).names());
-    PlaybookKeywords.all().stream().map(Keyword::name).forEach(reserved::add);
+    Set<String> reserved = new HashSet<>(ReservedNames.MODULES.all());
+    reserved.addAll(ReservedNames.KEYWORDS.all());
+    compiled.stream()
+        .filter(module -> !Modules.isBuiltIn(module))
+        .forEach(module -> reserved.addAll(module.info().names()));
     List<PlumbModule<?, ?>> all = new ArrayList<>(compiled);
     all.addAll(DeclaredModules.read(directories, reserved));
-    return List.copyOf(all);
+    return withoutReplaced(all);
+  }
+
+  /** As in a registry, the last module of a name counts. */
+  private static List<PlumbModule<?, ?>> withoutReplaced(List<PlumbModule<?, ?>> modules) {
+    Set<String> taken = new HashSet<>();
+    List<PlumbModule<?, ?>> kept = new ArrayList<>();
+    for (PlumbModule<?, ?> module : modules.reversed()) {
+      if (taken.addAll(module.info().names())) {
+        kept.add(module);
+      }
+    }
+    return List.copyOf(kept.reversed());
   }
 }

@@ -45,6 +45,11 @@ public interface JinjaPlugins {
     return call(kind, name, args, named);
   }
 
+  /** Returns whether a plugin is asked first for a name that plumb has too. */
+  default boolean precedes(Kind kind, String name) {
+    return false;
+  }
+
   /** Returns false if no plugin has a name, as far as that is known without running one. */
   default boolean mayHave(Kind kind, String name) {
     return true;

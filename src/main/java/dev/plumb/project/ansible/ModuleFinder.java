@@ -2,6 +2,7 @@ package dev.plumb.project.ansible;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.module.internal.ReservedNames;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.YamlReader;
 import java.nio.file.Files;
@@ -176,7 +177,9 @@ final class ModuleFinder {
   boolean isOwn(String fullName) {
     String name = BUILTIN.matcher(fullName).replaceFirst("");
     if (!name.contains(".")) {
-      return own("modules", name).filter(locations::isSearchedByAnsible).isPresent();
+      return ReservedNames.MODULES.contains(name)
+          ? own("modules", name).filter(locations::isSearchedByAnsible).isPresent()
+          : own("modules", name).or(() -> own("action", name)).isPresent();
     }
     Lookup found = find(name, 0);
     return found instanceof Lookup.Program || found instanceof Lookup.ActionPlugin;

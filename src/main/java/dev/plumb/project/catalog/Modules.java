@@ -150,8 +150,11 @@ public final class Modules {
    */
   public static boolean hasInertProbe(PlumbModule<?, ?> module) {
     // Only plumb's own probes are sent for a task that the playbook may no longer contain.
-    return module.hasInertProbe()
-        && module.info().spec().getPackageName().startsWith("dev.plumb.builtin.");
+    return module.hasInertProbe() && isBuiltIn(module);
+  }
+
+  public static boolean isBuiltIn(PlumbModule<?, ?> module) {
+    return module.info().spec().getPackageName().startsWith("dev.plumb.builtin.");
   }
 
   public static List<PlumbModule<?, ?>> all() {

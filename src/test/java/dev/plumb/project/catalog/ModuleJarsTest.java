@@ -8,6 +8,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.value.Value;
 import java.io.IOException;
@@ -115,6 +116,15 @@ class ModuleJarsTest {
                 PLACE,
                 "The module \"systemd\" of %s/a.jar has the name of a module of plumb itself. Give it another one."
                     .formatted(folder)));
+  }
+
+  @Test
+  void replacesABuiltInModuleWhoseNameIsNotReserved() throws IOException {
+    jar("rolling_service", true);
+
+    assertThat(new ModuleRegistry(load()).find("rolling_service").orElseThrow().reader().args())
+        .map(arg -> arg.name())
+        .containsExactly("text");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.Remedy;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,6 +55,17 @@ final class Fields {
 
   Fields reportingErrorsTo(Diagnostics others) {
     return new Fields(entries, context, others, warnings, templates);
+  }
+
+  Fields without(Set<String> keys) {
+    Map<String, Value> others = new LinkedHashMap<>(entries.map());
+    others.keySet().removeAll(keys);
+    return new Fields(
+        new Value.Entries(others, entries.keyPlaces(), entries.open(), entries.place()),
+        context,
+        problems,
+        warnings,
+        templates);
   }
 
   /** Returns whether they are Ansible content. */

@@ -1,9 +1,11 @@
 package dev.plumb.project.playbook.read;
 
+import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.internal.ReservedNames;
 import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.Remedy;
 import dev.plumb.project.playbook.Role;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds roles and reads their tasks, handlers and variables. */
@@ -329,7 +332,7 @@ final class RoleReader {
                 ? "role"
                 : !fields.has("name") && fields.has("src") && fields.isAnsible() ? "src" : "name";
         Variables variables = new Variables(fields.vars("vars"), params(fields), shared);
-        InheritedKeywords own = inner.mergedWith(fields, Value.Entries.EMPTY);
+        InheritedKeywords own = inner.mergedWith(keywords(fields), Value.Entries.EMPTY);
         Optional<String> name =
             fields.name(key).map(written -> key.equals("src") ? installedName(written) : written);
         if (!fields.has(key)) {
@@ -370,17 +373,29 @@ final class RoleReader {
         .replaceFirst(".*/", "");
   }
 
-  /** As in Ansible, keys that are not keywords are variables of the role. */
+  /** Returns an entry without the parameters that have the name of a newer keyword. */
+  private static Fields keywords(Fields fields) {
+    Set<String> params = new HashSet<>(fields.entries().map().keySet());
+    params.removeAll(ReservedNames.KEYWORDS.all());
+    // It was released as both. As a keyword it changes no result, so it can be both at once.
+    if (fields.reportingErrorsTo(new Diagnostics()).flag("lookahead").isPresent()) {
+      params.remove("lookahead");
+    }
+    return fields.without(params);
+  }
+
+  /** As in Ansible, keys that are not reserved are variables of the role. */
   private static Value.Entries params(Fields fields) {
     Map<String, Value> params = new LinkedHashMap<>();
     Map<String, Place> places = new LinkedHashMap<>();
     for (Map.Entry<String, Value> entry : fields.entries().map().entrySet()) {
       String key = entry.getKey();
-      if (PlaybookKeywords.ROLE.contains(key)) {
+      if (ReservedNames.ROLE_KEYWORDS.contains(key)) {
         continue;
       }
       Optional<String> notYet = PlaybookKeywords.unsupported(key).map(Remedy::text);
-      Optional<String> nearest = DidYouMean.nearest(key, PlaybookKeywords.ROLE);
+      Optional<String> nearest =
+          DidYouMean.nearest(key, new TreeSet<>(ReservedNames.ROLE_KEYWORDS.all()));
       if (notYet.isPresent() && !fields.isAnsible()) {
         String underVars = " If it is a variable of the role, set it under \"vars\".";
         fields.reportUnsupported(key, (notYet.get() + underVars).strip());

@@ -8,6 +8,7 @@ import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.ChangesFacts;
 import dev.plumb.module.internal.MayEndPlay;
+import dev.plumb.module.internal.ReservedNames;
 import dev.plumb.project.playbook.Loop;
 import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.Retry;
@@ -97,8 +98,13 @@ final class TaskReader {
   }
 
   private Optional<Task> readKeys(Value.Entries entries, InheritedKeywords around) {
-    Fields fields = loading.fields(entries, context(entries));
-    Optional<String> moduleKey = moduleKey(fields, around);
+    Fields written = loading.fields(entries, context(entries));
+    Optional<String> moduleKey = moduleKey(written, around);
+    Fields fields =
+        moduleKey
+            .filter(TaskReader::isYieldingKeyword)
+            .map(key -> written.without(Set.of(key)))
+            .orElse(written);
     InheritedKeywords own = around.mergedWith(fields);
     Optional<Boolean> checkMode = fields.flag("check_mode");
     Optional<List<Value>> changedWhen = conditions(fields, "changed_when");
@@ -117,7 +123,7 @@ final class TaskReader {
     return moduleKey.map(
         key -> {
           String module = module(key, own, fields).or(() -> namesake(key, own, fields)).orElse(key);
-          Value args = VariablePairs.read(module, args(fields, key, own), loading);
+          Value args = VariablePairs.read(module, args(written, key, own), loading);
           Set<ModuleTrait> traits = loading.modules().traits(module, args);
           boolean endsRole =
               traits.contains(ModuleTrait.CONTROLS_PLAY) && endsRole(args, fields, own);
@@ -201,6 +207,11 @@ final class TaskReader {
         unknown.add(key);
       }
     }
+    if (modules.isEmpty() && unknown.isEmpty()) {
+      fields.entries().map().keySet().stream()
+          .filter(key -> isYieldingKeyword(key) && module(key, around, fields).isPresent())
+          .forEach(modules::add);
+    }
     if (modules.isEmpty() && fields.isAnsible()) {
       Optional<String> foreign = foreignModule(fields, unknown, around);
       if (foreign.isPresent()) {
@@ -235,6 +246,25 @@ final class TaskReader {
               + " keywords.");
     }
     return modules.stream().findFirst();
+  }
+
+  /** Returns whether a keyword can also be the name of a project's module. */
+  private static boolean isYieldingKeyword(String key) {
+    return PlaybookKeywords.TASK.contains(key) && !ReservedNames.KEYWORDS.contains(key);
+  }
+
+  private boolean isYieldingModule(String name) {
+    return !ReservedNames.MODULES.contains(name)
+        && loading.modules().names().contains(name)
+        && loading
+            .modules()
+            .find(name)
+            .orElseThrow()
+            .module()
+            .info()
+            .spec()
+            .getName()
+            .startsWith("dev.plumb.builtin.");
   }
 
   /** Returns and reports the key of a module that Ansible may have. */
@@ -491,7 +521,8 @@ final class TaskReader {
 
   /** Returns the full name of the project's own module, if Ansible would take that for a key. */
   private Optional<String> namesake(String key, InheritedKeywords around, Fields fields) {
-    if (!AnsibleRule.OWN_MODULES_FIRST.appliesTo(fields.language())) {
+    if (!AnsibleRule.OWN_MODULES_FIRST.appliesTo(fields.language())
+        && !isYieldingModule(shortName(key))) {
       return Optional.empty();
     }
     Stream<String> collections =
