@@ -270,7 +270,7 @@ public final class Engine implements RunExecutor {
             hooks.repair().isPresent(),
             options.records().findsLeftovers(),
             vars.inventorySize(),
-            redaction);
+            redaction.withoutCredentials());
     if (options.records().safe()) {
       applied.refuseNewerWork();
     }
@@ -281,7 +281,7 @@ public final class Engine implements RunExecutor {
     UndoRecorder undo =
         new UndoRecorder(
             applied,
-            redaction,
+            redaction.withoutCredentials(),
             options.records().keepUndo(),
             began,
             options.records().part().map(RecordOptions.Part::order),
@@ -293,7 +293,14 @@ public final class Engine implements RunExecutor {
     }
     EventPublisher publisher =
         new EventPublisher(
-            events, clock, redaction, options.diff(), hooks.guard(), hooks.calls(), applied);
+            events,
+            clock,
+            hooks.guard().expectsCredentials() ? redaction.withoutCredentials() : redaction,
+            preparer.hiddenArguments(),
+            options.diff(),
+            hooks.guard(),
+            hooks.calls(),
+            applied);
 
     HostSessions sessions =
         new HostSessions(

@@ -148,8 +148,7 @@ public final class OutageCheck {
               .filter(host -> failsHosts && (!host.isFailed() || failed.contains(host)))
               .toList();
       Outage outage =
-          service.outage(
-              !blamed.isEmpty(), context.events()::masked, context.events()::maskedByWord);
+          service.outage(!blamed.isEmpty(), context.events()::masked, context.events()::maskedLog);
       outages.put(key, outage);
       new OwnTask(TASK, play, outage.problem().place(), context)
           .end(blamed, Outcome.failed(outage.problem()));

@@ -1,6 +1,7 @@
 package dev.plumb.report;
 
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.value.Credentials;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ final class Excerpt {
       masked.append(line, copied, secret.end(1)).append(Secret.MASK);
       copied = endOfValue(line, secret);
     }
-    return Redaction.withoutControls(masked.append(line, Math.min(copied, end), end).toString());
+    return Redaction.withoutControls(
+        Credentials.mask(masked.append(line, Math.min(copied, end), end).toString()));
   }
 
   /**

@@ -71,7 +71,11 @@ public final class JsonLinesReport implements EventSink {
       boolean complete) {
     this.complete = complete;
     this.clock = clock;
-    this.out = new OutputStreamWriter(new RedactedStream(out, redaction), StandardCharsets.UTF_8);
+    // Events have no credentials. One that equals a key or a host must not damage a plan or the
+    // history.
+    this.out =
+        new OutputStreamWriter(
+            new RedactedStream(out, redaction.withoutCredentials()), StandardCharsets.UTF_8);
     this.name = name;
     this.version = version;
     this.exitStatus = exitStatus;

@@ -142,7 +142,7 @@ public final class Aftercare implements RunFollower {
       // Reports print results once the next task begins, and these belong before the advice.
       events.publish(
           new Event.TaskStarted(Leftover.KEPT_TASK, Places.VARIABLE, additions.placeOf(first)));
-      events.warn(AdditionResults.advice(all, events::masked));
+      events.warn(AdditionResults.advice(all, events::withoutSecrets));
     }
   }
 

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Masks known secrets, and the passwords in URLs, in every text that leaves plumb.
@@ -36,9 +38,6 @@ public final class Redaction {
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
   private static final Pattern SPACED_WORD = Pattern.compile("[^\\s'\"]+");
 
-  private static final Pattern URL_PASSWORD =
-      Pattern.compile("(\\w://[^\\s/?#:@\"<>]*:)[^\\s/?#\"<>]+@");
-
   private static final Pattern SECRET_NAME =
       Pattern.compile(
           "(?i)(?:.*_)?(?:pass(?:word|wd|phrase)?|secret|(?<!cluster_)token|api_?key|private_key)");
@@ -58,7 +57,45 @@ public final class Redaction {
   /** A bit for each key of the lines, which saves a lookup for most characters of the output. */
   private final AtomicLong keys = new AtomicLong();
 
+  /** Null in the instance that {@link #withoutCredentials} returns. */
+  private final @Nullable Redaction secretsOnly;
+
   private volatile boolean off;
+
+  public Redaction() {
+    this(new Redaction(null));
+  }
+
+  private Redaction(@Nullable Redaction secretsOnly) {
+    this.secretsOnly = secretsOnly;
+  }
+
+  /**
+   * Returns a view that knows the secrets, but no {@link Credentials}. Those are guesses that grow
+   * with each release, so no stored identity and no refusal may depend on them.
+   */
+  public Redaction withoutCredentials() {
+    return secretsOnly == null ? this : secretsOnly;
+  }
+
+  /** Registers an environment variable or an argument, if it has the name of a credential. */
+  public void registerCredential(String name, String value) {
+    if (Credentials.isCredential(name, value)) {
+      registerText(value);
+    }
+  }
+
+  /** Returns what registers the results that a function has made of a secret or a credential. */
+  public Consumer<String> derivedFrom(String source) {
+    return withoutCredentials().isSecret(source)
+        ? text -> register(Secret.of(text))
+        : this::registerText;
+  }
+
+  /** As {@link #apply}, and masks {@link Credentials} too: for arguments, jobs and logs. */
+  public String filter(String text) {
+    return off || secretsOnly == null ? apply(text) : withoutControls(Credentials.mask(mask(text)));
+  }
 
   /** Returns whether the value of a variable with this name is expected to be secret. */
   public static boolean isSecretName(String name) {
@@ -94,7 +131,13 @@ public final class Redaction {
   }
 
   public void register(Secret secret) {
-    String text = secret.reveal();
+    registerText(secret.reveal());
+    if (secretsOnly != null) {
+      secretsOnly.register(secret);
+    }
+  }
+
+  private void registerText(String text) {
     text.lines().forEach(this::registerLine);
     // A tool breaks base64 into lines of this length.
     for (String line : Base64.getMimeEncoder().encodeToString(utf8(text)).split("\r\n")) {
@@ -145,6 +188,7 @@ public final class Redaction {
   /** Shows everything from now on, for a command that prints secrets on request. */
   public void turnOff() {
     off = true;
+    withoutCredentials().off = true;
   }
 
   /** Returns whether {@link #turnOff} was called. */
@@ -254,13 +298,13 @@ public final class Redaction {
 
   /** Returns the beginning of a text. It is masked first: a cut secret would not be recognized. */
   public String head(String text, int length) {
-    String masked = mask(text);
+    String masked = off || secretsOnly == null ? mask(text) : Credentials.mask(mask(text));
     return masked.substring(0, Math.min(length, masked.length()));
   }
 
   /** Returns the end of a text, which is masked first if it is too long. */
   public String tail(String text, int length) {
-    String masked = text.length() > length ? mask(text) : text;
+    String masked = text.length() > length ? head(text, Integer.MAX_VALUE) : text;
     return masked.substring(Math.max(0, masked.length() - length));
   }
 
@@ -270,9 +314,7 @@ public final class Redaction {
   }
 
   private static String withoutUrlPasswords(String text) {
-    return text.contains("://")
-        ? URL_PASSWORD.matcher(text).replaceAll("$1" + Secret.MASK + "@")
-        : text;
+    return text.contains("://") ? Credentials.withoutUrlPasswords(text) : text;
   }
 
   private String withoutSecrets(String text) {

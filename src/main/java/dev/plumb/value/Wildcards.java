@@ -1,5 +1,6 @@
 package dev.plumb.value;
 
+import java.util.Arrays;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,8 +17,28 @@ public final class Wildcards {
     if (pattern.indexOf('*') < 0 && pattern.indexOf('?') < 0) {
       return pattern.equals(name);
     }
-    String regex = Pattern.quote(pattern).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q");
-    return BoundedRegex.matcher(Pattern.compile(regex, Pattern.DOTALL), name).matches();
+    // A regular expression would backtrack over all stars, and a masked line of a crontab has many.
+    int[] wanted = pattern.codePoints().toArray();
+    int[] found = name.codePoints().toArray();
+    int next = 0;
+    int afterStar = -1;
+    int skipped = 0;
+    int at = 0;
+    while (at < found.length) {
+      if (next < wanted.length && wanted[next] == '*') {
+        afterStar = ++next;
+        skipped = at;
+      } else if (next < wanted.length && (wanted[next] == '?' || wanted[next] == found[at])) {
+        next++;
+        at++;
+      } else if (afterStar < 0) {
+        return false;
+      } else {
+        next = afterStar;
+        at = ++skipped;
+      }
+    }
+    return Arrays.stream(wanted, next, wanted.length).allMatch(each -> each == '*');
   }
 
   /** Returns whether a text has wildcards or sets for {@link #compile}. */

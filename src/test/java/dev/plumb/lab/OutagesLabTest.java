@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Services that an apply leaves down, under the real systemd. */
 @OnTheLab
@@ -105,6 +107,25 @@ class OutagesLabTest {
     assertThat(LabHosts.apply(folder, HOST, tasks).endedWith(0).out())
         .contains("Its log is hidden")
         .doesNotContain("hunter2");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      copy: {dest: /run/db.env, content: hunter2}    | started with --token ********
+      command: {cmd: 'false', creates: /run/db.env} | Its log is hidden
+      """)
+  void keepsAFileWithNoLogThatIsInSyncOutOfTheLog(String task, String shown) {
+    output(
+        HOST,
+        "cd /run; printf hunter2 >db.env; echo 'echo started with --token hunter3; cat /run/db.env; sleep 1; exit 1' >shop.new; mv shop.new shop.sh");
+    String tasks = "- {" + task + ", no_log: true}\n- command: systemctl restart shop";
+
+    assertThat(LabHosts.apply(folder, HOST, tasks).endedWith(0).out())
+        .contains(shown)
+        .doesNotContain("hunter");
   }
 
   @Test

@@ -137,4 +137,23 @@ class AdditionRulesTest {
               UndoScope.NOTHING));
     }
   }
+
+  @Test
+  void exceptsAJobByItsMaskedLineAndNoOtherJob() {
+    String job =
+        "* * * * * PGPASSWORD=%s pg_dump --host db.example.com --format custom --file /srv/backup/last %s";
+    List<Addition> lines =
+        entries(
+            "crontabs",
+            "crontab 0 root:/var/spool/cron/crontabs/root\n %s\n %s\n"
+                .formatted(job.formatted("hush", "shop"), job.formatted("hush", "blog")),
+            Optional.of(""));
+    Places places =
+        Places.read(
+            Value.object(
+                "except", "crontab line " + job.formatted("********", "shop") + " of root"),
+            Place.NONE);
+
+    assertThat(lines).map(places::excepts).containsExactly(true, false);
+  }
 }

@@ -87,7 +87,7 @@ public final class RecordCommand implements Subcommand<RecordCommand.Options> {
             line ->
                 environment
                     .out()
-                    .println(Redaction.withoutControls(environment.redaction().apply(line))));
+                    .println(Redaction.withoutControls(environment.redaction().filter(line))));
     if (found.isEmpty() && problems.isEmpty()) {
       environment.out().println("The hosts have recorded nothing.");
     }

@@ -300,7 +300,9 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
           run, kept.hosts(), project.inventory().current(), new RunHistory(environment), ofOthers);
     }
     RunToUndo ready = chosen.withItsInventory();
-    ready.heading().forEach(line -> environment.err().println(environment.redaction().apply(line)));
+    ready
+        .heading()
+        .forEach(line -> environment.err().println(environment.redaction().filter(line)));
     warnOfMissingHosts(run, ready.project().inventory().current(), environment);
     return ready.undo();
   }
@@ -333,7 +335,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
         run ->
             environment
                 .out()
-                .println(environment.redaction().apply(kept.describeWithChanges(run))));
+                .println(environment.redaction().filter(kept.describeWithChanges(run))));
     if (shown.size() < all.size()) {
       environment
           .err()

@@ -101,6 +101,9 @@ public final class LocalControllerAccess implements ControllerAccess {
           "The environment variable \"%s\" has bytes that are no text in the locale. Set it in UTF-8."
               .formatted(name));
     }
+    if (value != null) {
+      redaction().registerCredential(name, value);
+    }
     return Optional.ofNullable(value);
   }
 

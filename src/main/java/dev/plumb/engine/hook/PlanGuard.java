@@ -35,4 +35,9 @@ public interface PlanGuard {
 
   /** Called in a check for a task that may change a host with arguments that are not known yet. */
   default void hasUnknownArguments(HostName host, String task) {}
+
+  /** Returns whether a silent check must word its results as a plan that shows credentials does. */
+  default boolean expectsCredentials() {
+    return false;
+  }
 }

@@ -56,6 +56,7 @@ public final class Preparer {
   private final Templates templates;
   private final LocalFiles files;
   private final Redaction redaction;
+  private final HiddenArguments hiddenArguments;
   private final ConnectionOptions connection;
   private final TagFilter tags;
   private final RunInputs inputs;
@@ -87,10 +88,15 @@ public final class Preparer {
     this.templates = templates;
     this.files = files;
     this.redaction = redaction;
+    this.hiddenArguments = new HiddenArguments(redaction);
     this.connection = connection;
     this.inputs = new RunInputs(run, files);
     this.tags = tags;
     this.conditions = new ConditionCache(run, templates);
+  }
+
+  public HiddenArguments hiddenArguments() {
+    return hiddenArguments;
   }
 
   public PreparedTask prepare(TaskInstance instance, HostVars host, Moment moment) {
@@ -427,25 +433,28 @@ public final class Preparer {
           !probes.lookahead()
               || !task.inherited().options().lookahead()
               || limits.timeout().isPresent();
-      return new ModuleCall<>(
-          instance,
-          index,
-          item,
-          local,
-          module,
-          spec,
-          new WeakProbe<>(
-              () -> {
-                Probe<T> probe = probe(own, module, spec, query);
-                return inTurn ? probe.sequential() : probe;
-              },
-              run.inventorySize() <= FEW_HOSTS),
-          query,
-          runAs,
-          delegate,
-          limits.environment(),
-          limits.timeout(),
-          task.inherited().noLog().map(value -> templates.holds(value, scope)).orElse(false));
+      ModuleCall<S, T> call =
+          new ModuleCall<>(
+              instance,
+              index,
+              item,
+              local,
+              module,
+              spec,
+              new WeakProbe<>(
+                  () -> {
+                    Probe<T> probe = probe(own, module, spec, query);
+                    return inTurn ? probe.sequential() : probe;
+                  },
+                  run.inventorySize() <= FEW_HOSTS),
+              query,
+              runAs,
+              delegate,
+              limits.environment(),
+              limits.timeout(),
+              task.inherited().noLog().map(value -> templates.holds(value, scope)).orElse(false));
+      hiddenArguments.add(call);
+      return call;
     }
 
     private <S extends Record, T> Probe<T> probe(

@@ -40,6 +40,7 @@ public final class ChangedMachine {
       ServiceComparison.PATIENCE_SECONDS + ServiceComparison.STABLE_SECONDS + 5;
 
   private final HostName name;
+  private final BooleanSupplier hasHiddenContent;
   private final Set<RunAs> listedAs = new HashSet<>();
   private final List<TaskEffect> effects = new ArrayList<>();
   private final List<ServiceOrder> orders = new ArrayList<>();
@@ -56,8 +57,9 @@ public final class ChangedMachine {
   /** The titles of the services that ran at the last comparison. */
   private Set<String> running = Set.of();
 
-  ChangedMachine(HostName name, HostSession session) {
+  ChangedMachine(HostName name, HostSession session, BooleanSupplier hasHiddenContent) {
     this.name = name;
+    this.hasHiddenContent = hasHiddenContent;
     this.session = session;
   }
 
@@ -242,7 +244,8 @@ public final class ChangedMachine {
           all.size() < logs.size() && logs.get(all.size()) instanceof Exec.Exited exited
               ? exited.out()
               : "";
-      all.add(new DownService(name, each, List.copyOf(effects), log));
+      all.add(
+          new DownService(name, each, List.copyOf(effects), log, hasHiddenContent.getAsBoolean()));
     }
     return all;
   }

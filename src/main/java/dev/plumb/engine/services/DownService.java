@@ -24,12 +24,15 @@ public final class DownService {
   private final List<TaskEffect> effects;
   private final List<TaskEffect> causes;
   private final String log;
+  private final boolean hasHiddenContent;
 
   DownService(
       HostName machine,
       ServiceComparison.Verdict.Down verdict,
       List<TaskEffect> effects,
-      String log) {
+      String log,
+      boolean hasHiddenContent) {
+    this.hasHiddenContent = hasHiddenContent;
     this.machine = machine;
     this.verdict = verdict;
     this.effects = effects;
@@ -131,6 +134,9 @@ public final class DownService {
     // A program often quotes the line that it rejects.
     if (effects.stream().anyMatch(TaskEffect::isHidden)) {
       return "\nIts log is hidden, because a task with no_log has changed the host.";
+    }
+    if (hasHiddenContent) {
+      return "\nIts log is hidden, because it may quote what a task with no_log has written.";
     }
     return "\nIts log ends with:"
         + indented(

@@ -1,6 +1,7 @@
 package dev.plumb.engine.services;
 
 import dev.plumb.engine.handler.HandlerMarkers;
+import dev.plumb.engine.prepare.HiddenArguments;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.HostSession;
@@ -29,6 +30,10 @@ public final class ServiceWatch {
   private final Map<Object, ChangedMachine> machines = new ConcurrentHashMap<>();
 
   private final Map<HostName, Set<ChangedMachine>> byHost = new ConcurrentHashMap<>();
+
+  /** The machines on which a task with {@code no_log} keeps what plumb cannot mask in a log. */
+  private final Set<Object> withHiddenContent = ConcurrentHashMap.newKeySet();
+
   private final DeadServices dead = new DeadServices(this);
   private volatile boolean isStarted;
 
@@ -59,7 +64,9 @@ public final class ServiceWatch {
     ChangedMachine machine =
         machines.computeIfAbsent(
             session.pendingChanges(),
-            _ -> new ChangedMachine(call.delegate().orElse(host), session));
+            key ->
+                new ChangedMachine(
+                    call.delegate().orElse(host), session, () -> withHiddenContent.contains(key)));
     Optional<Step> listing =
         call.instance().task().neverChanges() && batch.group().changes().isEmpty()
             ? Optional.empty()
@@ -95,6 +102,9 @@ public final class ServiceWatch {
 
   /** Notes the services that a call has found stopped, as it declares, also without a step. */
   public void verified(HostSession session, ModuleCall<?, ?> call) {
+    if (HiddenArguments.hasUnknownContent(call)) {
+      withHiddenContent.add(session.pendingChanges());
+    }
     ChangedMachine machine = machines.get(session.pendingChanges());
     if (machine != null && machine.hasServices()) {
       ServiceOrder.declaredStops(call.footprint()).forEach(machine::add);

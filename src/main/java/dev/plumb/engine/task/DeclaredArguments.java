@@ -4,6 +4,7 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
+import dev.plumb.value.Credentials;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.RecordComponents;
 import dev.plumb.value.Redaction;
@@ -18,21 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Describes a call for the reviewer who must approve it. */
 final class DeclaredArguments {
 
   /** Such arguments often carry credentials that no vault has, so their values are left out. */
-  private static final Pattern CARRIERS =
-      Pattern.compile(
-          "headers|body|env(ironment)?|buildArgs|vars|(?i:.*(password|passphrase|secret|token|credentials))");
-
-  /** As in the options of a mount, or in a URL. */
-  private static final Pattern INNER_CREDENTIAL =
-      Pattern.compile(
-          "(?i)(?<=(?:pass|passwd|password|secret|token|api_?key)=)[^\\s,;&]+|(?<=://)[^/\\s@]+:[^/\\s@]+(?=@)");
+  private static final Set<String> CARRIERS =
+      Set.of("headers", "body", "env", "environment", "buildArgs", "vars");
 
   private DeclaredArguments() {}
 
@@ -50,7 +44,7 @@ final class DeclaredArguments {
             : List.of("(hidden by diff: false)");
     shown.stream()
         .filter(line -> !hasDiff || !line.matches("(?s)(content|block): .*"))
-        .forEach(line -> lines.add("  " + redaction.apply(line).replace("\n", "\n    ")));
+        .forEach(line -> lines.add("  " + redaction.filter(line).replace("\n", "\n    ")));
     call.runAs().user().ifPresent(user -> lines.add("become_user: " + user));
     call.delegate().ifPresent(host -> lines.add("delegate_to: " + host));
     if (!call.environment().isEmpty()) {
@@ -76,9 +70,7 @@ final class DeclaredArguments {
           lines.add(
               component.getName().replaceAll("(?=[A-Z])", "_").toLowerCase(Locale.ROOT)
                   + ": "
-                  + (isCarrier(spec, component, value)
-                      ? names(value)
-                      : INNER_CREDENTIAL.matcher(text).replaceAll("********")));
+                  + (isCarrier(spec, component, value) ? names(value) : text));
         }
       } else if (value instanceof Map<?, ?> || value instanceof Value.Entries) {
         // The arguments of a module that is declared at run time.
@@ -98,15 +90,31 @@ final class DeclaredArguments {
     // Another argument can say that the value is a password, or the arguments of a build can have
     // one.
     return switch (component.getName()) {
-      case "value" ->
-          RecordComponents.of(spec.getClass()).stream()
-              .anyMatch(
-                  other ->
-                      text(Canonical.component(spec, other))
-                          .matches("(?i).*(password|secret|token)"));
+      case "value", "job" ->
+          (component.getName().equals("value") || isVariable(spec))
+              && RecordComponents.of(spec.getClass()).stream()
+                  .anyMatch(other -> Credentials.isName(text(Canonical.component(spec, other))));
       case "args" -> given instanceof Map<?, ?>;
-      default -> CARRIERS.matcher(component.getName()).matches();
+      default -> CARRIERS.contains(component.getName()) || Credentials.isName(component.getName());
     };
+  }
+
+  /** The job of cron is the value of a variable if the task sets {@code env}. */
+  private static boolean isVariable(Record spec) {
+    return RecordComponents.of(spec.getClass()).stream()
+        .anyMatch(
+            part -> part.getName().equals("env") && Canonical.component(spec, part).equals(true));
+  }
+
+  private static String entry(Map.Entry<?, ?> entry) {
+    String name = entry.getKey().toString();
+    Object value = entry.getValue();
+    boolean isHidden =
+        value instanceof Value.Entries
+            ? CARRIERS.contains(name) || Credentials.isName(name)
+            : Credentials.isName(name)
+                && !(value instanceof Value.Bool || value instanceof Value.Null);
+    return name + ": " + (isHidden ? names(value) : text(value));
   }
 
   private static String names(Object value) {
@@ -125,9 +133,14 @@ final class DeclaredArguments {
       case Collection<?> list -> list.stream().map(DeclaredArguments::text).toList().toString();
       case Map<?, ?> map ->
           map.entrySet().stream()
-              .map(each -> each.getKey() + ": " + text(each.getValue()))
+              .map(DeclaredArguments::entry)
               .sorted()
               .collect(Collectors.joining(", ", "{", "}"));
+      case Value.Entries entries ->
+          entries.map().entrySet().stream()
+              .map(DeclaredArguments::entry)
+              .collect(Collectors.joining(", ", "{", "}"));
+      case Value.Items items -> text(items.list());
       case Enum<?> constant -> constant.name().toLowerCase(Locale.ROOT);
       case Duration time -> String.valueOf(time.toSeconds());
       case FileSource.OnHost source -> source.path().value();

@@ -14,6 +14,7 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.engine.hook.CallObserver;
 import dev.plumb.engine.hook.PlanGuard;
+import dev.plumb.engine.prepare.HiddenArguments;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -36,6 +37,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -48,9 +51,20 @@ public final class EventPublisher {
   private static final int MAX_LABEL_LENGTH = 80;
   private static final String DIGEST = "sha256:";
 
+  /** The heading of a log in an error, or a failed command that may print one. */
+  private static final Pattern LOG =
+      Pattern.compile(
+          "Its (?:log|journal) (?:ends with|has):|\\b(?:systemctl|journalctl|(?:docker|podman|compose) logs)\\b");
+
+  private static final Pattern INDENTED = Pattern.compile("(?s)\\n .*?(?=\\n\\S|\\z)");
+
+  /** A line of a diff that begins with a schedule. */
+  private static final Pattern JOB = Pattern.compile(".(?:@\\w+ly|@reboot|(?:[\\d*/,-]+\\s+){3})");
+
   private final EventSink sink;
   private final Clock clock;
   private final Redaction redaction;
+  private final HiddenArguments hiddenArguments;
   private final boolean diffs;
   private final PlanGuard guard;
   private final CallObserver calls;
@@ -61,6 +75,7 @@ public final class EventPublisher {
       EventSink sink,
       Clock clock,
       Redaction redaction,
+      HiddenArguments hiddenArguments,
       boolean diffs,
       PlanGuard guard,
       CallObserver calls,
@@ -69,6 +84,7 @@ public final class EventPublisher {
     this.sink = sink;
     this.clock = clock;
     this.redaction = redaction;
+    this.hiddenArguments = hiddenArguments;
     this.diffs = diffs;
     this.guard = guard;
     this.applied = applied;
@@ -93,7 +109,7 @@ public final class EventPublisher {
   }
 
   public String withoutSecrets(String text) {
-    return Redaction.withoutControls(redaction.apply(text));
+    return Redaction.withoutControls(redaction.filter(text));
   }
 
   public String masked(String text) {
@@ -102,7 +118,26 @@ public final class EventPublisher {
 
   /** Masks the message of a program that may quote single words of a file. */
   public String maskedByWord(String text) {
-    return redaction.applyByWord(text);
+    return redaction.applyByWord(redaction.filter(text));
+  }
+
+  /** Masks the log of a service, which may also quote the files of other tasks. */
+  public String maskedLog(String log) {
+    return hiddenArguments.mask(maskedByWord(log));
+  }
+
+  private String maskedDetail(String detail) {
+    String filtered = redaction.filter(detail);
+    Matcher log = LOG.matcher(filtered);
+    int start = log.find() ? filtered.indexOf('\n', log.end()) : -1;
+    if (start < 0) {
+      return filtered;
+    }
+    // The lines of a program are indented; plumb's advice must stay readable.
+    return filtered.substring(0, start)
+        + INDENTED
+            .matcher(filtered.substring(start))
+            .replaceAll(lines -> Matcher.quoteReplacement(maskedLog(lines.group())));
   }
 
   /** Masks names and warnings; results are masked where they are created. */
@@ -119,7 +154,7 @@ public final class EventPublisher {
                   warning.summary(),
                   warning.place(),
                   redaction.apply(warning.context()),
-                  redaction.apply(warning.detail())));
+                  redaction.filter(warning.detail())));
       case Event.LeftoversFound(var all, boolean isBrief, var suggestion) ->
           new Event.LeftoversFound(
               all.stream().map(each -> each.map(this::withoutSecrets)).toList(),
@@ -152,7 +187,7 @@ public final class EventPublisher {
   }
 
   public void publishBusy(HostName host, String doing) {
-    publish(new Event.HostBusy(host, redaction.apply(doing)));
+    publish(new Event.HostBusy(host, redaction.filter(doing)));
   }
 
   TaskEvents taskEvents(TaskInstance instance, String task, HostRun host) {
@@ -249,7 +284,7 @@ public final class EventPublisher {
           outcome.status() == Status.OK
               ? List.of()
               : outcome.changes().stream().map(change -> difference(change, hidden)).toList(),
-          message(outcome).map(text -> hidden ? HIDDEN : redaction.apply(text)),
+          message(outcome).map(text -> hidden ? HIDDEN : maskedMessage(text, outcome)),
           outcome.problem().map(problem -> shown(problem, hidden)),
           excuse,
           instance.task().has(ModuleTrait.PRINTS_MESSAGE),
@@ -291,6 +326,17 @@ public final class EventPublisher {
           .or(() -> Optional.ofNullable(outcome.result().get("msg")).map(JsonWriter::text));
     }
 
+    /** A task can exist to print a credential, such as the command that joins a cluster. */
+    private String maskedMessage(String text, Outcome outcome) {
+      if (outcome.problem().isPresent()) {
+        return maskedDetail(text);
+      }
+      return instance.task().has(ModuleTrait.PRINTS_MESSAGE)
+              || instance.task().has(TaskFlag.PRINTS_RESULT)
+          ? redaction.apply(text)
+          : redaction.filter(text);
+    }
+
     private Diagnostic shown(Diagnostic problem, boolean hidden) {
       Place place = problem.place().known() ? problem.place() : instance.task().location().place();
       return new Diagnostic(
@@ -299,7 +345,7 @@ public final class EventPublisher {
           hidden ? place.withoutText() : place,
           // Without the host, so that equal problems of many hosts are equal.
           "in task \"%s\", module %s".formatted(redaction.apply(task), instance.task().module()),
-          hidden ? HIDDEN : redaction.apply(problem.detail()));
+          hidden ? HIDDEN : maskedDetail(problem.detail()));
     }
 
     private TaskResult.PropertyChange difference(Change change, boolean hidden) {
@@ -322,7 +368,7 @@ public final class EventPublisher {
 
     private TaskResult.PropertyChange.Wording words(Change change, boolean hidden, boolean secret) {
       return new TaskResult.PropertyChange.Wording(
-          redaction.apply(change.property()),
+          redaction.filter(change.property()),
           hidden ? HIDDEN : value(change.before(), secret),
           hidden ? HIDDEN : value(change.after(), secret));
     }
@@ -334,7 +380,8 @@ public final class EventPublisher {
 
     /** With the digest of a file, anybody could test guesses of a secret in it. */
     private String value(String text, boolean ofSecretFile) {
-      return redaction.apply(ofSecretFile && text.startsWith(DIGEST) ? DIGEST + Secret.MASK : text);
+      return redaction.filter(
+          ofSecretFile && text.startsWith(DIGEST) ? DIGEST + Secret.MASK : text);
     }
 
     private List<String> lines(FileText file) {
@@ -346,7 +393,8 @@ public final class EventPublisher {
               TextDiff.unified(
                   file.path().value(),
                   redaction.unwrap(before.utf8()),
-                  redaction.unwrap(after.utf8())))
+                  redaction.unwrap(after.utf8())),
+              file.path().value().contains("/cron"))
           : List.of();
     }
 
@@ -355,7 +403,7 @@ public final class EventPublisher {
     }
 
     /** Lines that a secret replaces probably contain the old one, which plumb does not know. */
-    private List<String> masked(List<String> diff) {
+    private List<String> masked(List<String> diff, boolean isCrontab) {
       List<String> masked = new ArrayList<>();
       boolean replacedBySecret = false;
       for (String line : diff.reversed()) {
@@ -364,7 +412,11 @@ public final class EventPublisher {
             line.startsWith("+")
                 ? replacedBySecret || redaction.hasSecret(line)
                 : replacedBySecret && removed;
-        masked.add(removed && replacedBySecret ? "-" + Secret.MASK : redaction.apply(line));
+        String shown =
+            isCrontab || JOB.matcher(line).lookingAt()
+                ? redaction.filter(line)
+                : redaction.apply(line);
+        masked.add(removed && replacedBySecret ? "-" + Secret.MASK : shown);
       }
       return masked.reversed();
     }

@@ -135,7 +135,7 @@ record CommandText(Redaction redaction) {
   }
 
   private String masked(String text, boolean masksDigests) {
-    String masked = PASSWORD_HASH.matcher(redaction.apply(text)).replaceAll(Secret.MASK);
+    String masked = PASSWORD_HASH.matcher(redaction.filter(text)).replaceAll(Secret.MASK);
     return masksDigests ? DIGEST.matcher(masked).replaceAll("(digest)") : masked;
   }
 

@@ -381,7 +381,7 @@ public final class MeteredHost implements RemoteHost {
         && (task.has(ModuleTrait.TAKES_COMMAND_LINE)
             || call.footprint().reach() == Footprint.Reach.INSTALLS_PACKAGES)) {
       Consumer<String> show =
-          line -> tracing.traces().forEach(trace -> trace.printed(name, redaction().apply(line)));
+          line -> tracing.traces().forEach(trace -> trace.printed(name, redaction().filter(line)));
       steps.forEach(
           step -> followed.put(step, List.of(new OutputLines(show), new OutputLines(show))));
     }

@@ -9,7 +9,6 @@ import dev.plumb.language.function.python.PyRange;
 import dev.plumb.language.function.python.PyValues;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
-import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.time.DateTimeException;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -151,7 +151,7 @@ public final class FunctionLibrary {
             kind == Kind.TEST ? test(name, item, args, around) : filter(name, item, args, around);
     Optional<UnaryOperator<Object>> bound =
         family(kind, shortName(name))
-            .filter(_ -> args.error().isEmpty())
+            .filter(_ -> args.error().isEmpty() && preceding(kind, name, around).isEmpty())
             .flatMap(family -> family.bind(shortName(name), withInput(Py.NONE, args), around));
     if (bound.isEmpty() || ValueFilters.acceptsUndefined(shortName(name))) {
       return usual;
@@ -225,7 +225,11 @@ public final class FunctionLibrary {
           guarded(
               () ->
                   family(kind, plain)
-                      .map(family -> family.call(plain, args, around))
+                      .map(
+                          family ->
+                              preceding(kind, name, around)
+                                  .flatMap(own -> plugin(own, kind, name, args, around))
+                                  .orElseGet(() -> family.call(plain, args, around)))
                       .or(
                           () ->
                               around
@@ -235,6 +239,10 @@ public final class FunctionLibrary {
     } catch (PyError error) {
       return error.in(kind.word(), name);
     }
+  }
+
+  private static Optional<JinjaPlugins> preceding(Kind kind, String name, Surroundings around) {
+    return around.plugins().filter(plugins -> plugins.precedes(kind, name));
   }
 
   private static Optional<Object> plugin(
@@ -275,20 +283,19 @@ public final class FunctionLibrary {
   public static Object derived(List<Object> inputs, Object result, Surroundings around) {
     Redaction redaction = around.redaction();
     for (Object input : inputs) {
-      if ((input instanceof String text && redaction.isSecret(text))
-          || (input instanceof Bytes bytes && redaction.isSecret(bytes.text()))) {
-        register(result, redaction);
-        break;
+      Object plain = input instanceof Bytes bytes ? bytes.text() : input;
+      if (plain instanceof String text && redaction.isSecret(text)) {
+        register(result, redaction.derivedFrom(text));
       }
     }
     return result;
   }
 
-  private static void register(Object value, Redaction redaction) {
+  private static void register(Object value, Consumer<String> secrets) {
     switch (value) {
-      case String text -> redaction.register(Secret.of(text));
-      case List<?> list -> list.forEach(item -> register(item, redaction));
-      case Map<?, ?> map -> map.values().forEach(item -> register(item, redaction));
+      case String text -> secrets.accept(text);
+      case List<?> list -> list.forEach(item -> register(item, secrets));
+      case Map<?, ?> map -> map.values().forEach(item -> register(item, secrets));
       default -> {}
     }
   }

@@ -20,7 +20,6 @@ import dev.plumb.language.template.function.TextFunctions;
 import dev.plumb.language.template.function.TimeFunctions;
 import dev.plumb.language.template.function.ValueFunctions;
 import dev.plumb.value.Redaction;
-import dev.plumb.value.Secret;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import freemarker.template.TemplateMethodModelEx;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,10 +117,9 @@ public final class Functions {
       try {
         Value result = function.body().call(args, this);
         Redaction redaction = rendering.redaction();
-        if (args.stream()
-            .anyMatch(arg -> arg instanceof Value.Text && redaction.isSecret(arg.toString()))) {
-          registerTexts(result, redaction);
-        }
+        args.stream()
+            .filter(arg -> arg instanceof Value.Text && redaction.isSecret(arg.toString()))
+            .forEach(arg -> registerTexts(result, redaction.derivedFrom(arg.toString())));
         return rendering.model(result, "");
       } catch (LookupException e) {
         throw failed(ProblemKind.LOOKUP_FAILED, String.valueOf(e.getMessage()));
@@ -164,11 +163,11 @@ public final class Functions {
     }
 
     /** What a function makes of a secret is secret too. */
-    private static void registerTexts(Value value, Redaction redaction) {
+    private static void registerTexts(Value value, Consumer<String> secrets) {
       value.forEachScalar(
           part -> {
             if (part instanceof Value.Text text) {
-              redaction.register(Secret.of(text.text()));
+              secrets.accept(text.text());
             }
           });
     }

@@ -7,6 +7,7 @@ import dev.plumb.json.JsonWriter;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.ProjectDirectory;
 import dev.plumb.report.JsonLinesReport;
+import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ReadOnlyFileSystemException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,6 +80,17 @@ public final class RunRecorder implements EventSink {
     };
   }
 
+  /** An undo takes its options from these words, but never the arguments of an ad hoc task. */
+  private List<String> maskedCommand() {
+    Redaction redaction = environment.redaction();
+    List<String> words = new ArrayList<>();
+    for (String word : command) {
+      boolean isArguments = !words.isEmpty() && words.getLast().equals("--args");
+      words.add(isArguments ? redaction.filter(word) : redaction.withoutCredentials().apply(word));
+    }
+    return words;
+  }
+
   private Optional<JsonLinesReport> open(String id) {
     try {
       Path file = create(ProjectDirectory.create(RunHistory.FOLDER, environment), id);
@@ -89,7 +102,7 @@ public final class RunRecorder implements EventSink {
                       RunHistory.FORMAT_FIELD,
                       Value.number(RunHistory.FORMAT),
                       "words",
-                      Value.texts(command.stream().map(environment.redaction()::apply).toList()),
+                      Value.texts(maskedCommand()),
                       "process",
                       Value.number(ProcessHandle.current().pid()))));
       out.write((first + "\n").getBytes(StandardCharsets.UTF_8));

@@ -92,6 +92,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   private final PlanKey key;
   private final boolean hasOlderVariables;
+  private final boolean showsCredentials;
   private final Map<String, Result> results = new LinkedHashMap<>();
   private final UnrecordedValues unrecorded = new UnrecordedValues();
   private final TreeMap<String, String> digests = new TreeMap<>();
@@ -112,7 +113,13 @@ final class PlanRecorder implements PlanGuard, InputObserver {
    */
   PlanRecorder(PlanKey key, String version) {
     this.hasOlderVariables = version.matches("0\\.[12]\\..*");
+    this.showsCredentials = version.matches("0\\.[1-5]\\..*");
     this.key = key;
+  }
+
+  @Override
+  public boolean expectsCredentials() {
+    return showsCredentials;
   }
 
   /** Returns the hooks that record a check. */

@@ -11,6 +11,7 @@ import dev.plumb.process.RefusedException;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.JsonLinesReport;
+import dev.plumb.value.Credentials;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -87,7 +88,7 @@ public record PlannedRun(
 
   private void refuseSecrets(PlanUse.Save use) {
     for (String word : use.arguments()) {
-      if (runner.environment().redaction().hasSecret(word)) {
+      if (runner.environment().redaction().withoutCredentials().hasSecret(word)) {
         throw new BadInputException(
             "Secret in an option",
             "A plan contains its options, and one of them is a secret. Put it into a file:\n"
@@ -241,7 +242,7 @@ public record PlannedRun(
   private static String list(List<String> names) {
     return names.stream()
             .limit(MAX_NAMED)
-            .map(name -> "    " + name + "\n")
+            .map(name -> "    " + Credentials.mask(name) + "\n")
             .collect(Collectors.joining())
         + (names.size() > MAX_NAMED ? "    and %d more\n".formatted(names.size() - MAX_NAMED) : "");
   }
