@@ -75,7 +75,8 @@ class ManualTest {
             "docs/upgrading.md",
             "docs/upgrading-from-0.1.md",
             "docs/upgrading-from-0.2.md",
-            "docs/upgrading-from-0.3.md"));
+            "docs/upgrading-from-0.3.md",
+            "docs/upgrading-from-0.4.md"));
 
     assertThat(matches(HISTORY, pages)).isEmpty();
   }

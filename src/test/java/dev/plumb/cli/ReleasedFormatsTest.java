@@ -1,11 +1,14 @@
 package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +41,7 @@ class ReleasedFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/"})
+  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/"})
   void verifiesAndComparesAPlan(String release) throws IOException {
     Project project = project();
 
@@ -51,7 +54,7 @@ class ReleasedFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0/", "0.3.0/", "0.4.0/"})
+  @ValueSource(strings = {"0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/"})
   void comparesAPlanOfAnsibleContent(String release) throws IOException {
     Project project = project();
     String plan = project.write("p", sample(release + "ansible.plan"));
@@ -60,6 +63,22 @@ class ReleasedFormatsTest {
         .as(project::output)
         .isEqualTo(2);
     assertThat(project.output()).contains("a greeting");
+  }
+
+  @Test
+  void comparesAPlanThatShowsCredentials() throws IOException {
+    Project project = project();
+    String plan = project.write("p", sample("0.5.0/credentials.plan"));
+    project.variables.putAll(Map.of("SAMPLE_TOKEN", "hush-one", "OTHER_TOKEN", "hush-two"));
+
+    assertThat(project.plumb("apply", "--check", "--allow-declared", "--plan", plan))
+        .as(project::output)
+        .isEqualTo(2);
+    assertThat(project.output()).contains("a job").doesNotContain("hush");
+
+    project.variables.put("OTHER_TOKEN", "hush-three");
+    assertThat(project.plumb("apply", "--check", "--allow-declared", "--plan", plan)).isEqualTo(6);
+    assertThat(project.output()).contains("Plan outdated").doesNotContain("hush");
   }
 
   @Test
@@ -96,7 +115,7 @@ class ReleasedFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/"})
+  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/"})
   void showsARun(String release) throws IOException {
     Project project = project();
     project.write(".plumb/runs/" + RUN + "/events.jsonl", sample(release + "run.jsonl"));
@@ -124,7 +143,7 @@ class ReleasedFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/"})
+  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/"})
   void opensAVaultFileAndRefusesANewerOneByName(String release) throws IOException {
     Project project = project();
     String password = project.write("password", "sample\n");
@@ -136,5 +155,26 @@ class ReleasedFormatsTest {
     assertThat(project.plumb("vault", "view", vault, "--vault-password-file", password))
         .isEqualTo(5);
     assertThat(project.output()).contains("\"2.0\"").doesNotContain("Restore");
+  }
+
+  @Test
+  void restoresAScheduledBackup() throws IOException {
+    Project host = new Project(folder);
+    host.launcher.addAll(List.of("bash", "-ec"));
+    assumeTrue(
+        host.plumb("command -v gpg && [ $(id -u) = $(id -g) ]") == 0,
+        "needs gpg, and a group with the user's number");
+    Files.copy(SAMPLES.resolve("0.5.0/backup.gpg"), folder.resolve("restore.gpg"));
+    String restore =
+        """
+     WORK=$PWD NOTEBOOKS=$PWD/notebooks SECRETS=$PWD/secrets ETCD= NOTEBOOK_UID=$UID bash "$0" unpack keep-ca <<<sample
+     echo $(tar -xOf notebooks/incoming/*.tar ./thesis), $(cat notebooks/history/set-aside/*/notes), $(cat secrets/notebook)
+     """;
+
+    host.plumb(
+        restore,
+        Path.of("playbooks/roles/backup/files/cluster-archive").toAbsolutePath().toString());
+
+    assertThat(host.output()).isEqualTo("saved, aside, sample token\n");
   }
 }

@@ -1,0 +1,2 @@
+project: released-owners
+keep_undo: 5
