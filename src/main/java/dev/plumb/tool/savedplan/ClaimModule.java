@@ -18,7 +18,10 @@ final class ClaimModule implements TaskModule<ClaimModule.Spec, ClaimModule.Stat
 
   static final String ARGUMENTS = "host=${inventory_hostname}";
 
-  private static final String FOLDER = StateFolder.find("/plans");
+  /** Sets the directory of the records, and {@code r} to a record in memory, for a full disk. */
+  private static final String FOLDER =
+      StateFolder.find("/plans")
+          + "r=/run; [ -w $r ] || r=${XDG_RUNTIME_DIR:-$r}; r=$r/plumb/plan.$1; ";
 
   private final String plan;
   private final boolean release;
@@ -45,7 +48,7 @@ final class ClaimModule implements TaskModule<ClaimModule.Spec, ClaimModule.Stat
 
   @Override
   public Probe<State> probe(Spec spec) {
-    String look = FOLDER + "if [ -e \"$d/$1\" ]; then echo used; fi";
+    String look = FOLDER + "if [ -e \"$d/$1\" ] || [ -e \"$r\" ]; then echo used; fi";
     return Probe.output("/bin/sh", "-c", look, "sh", marker(spec))
         .map(text -> new State(!text.isBlank()));
   }
@@ -57,12 +60,16 @@ final class ClaimModule implements TaskModule<ClaimModule.Spec, ClaimModule.Stat
   @Override
   public Plan<State> plan(Spec spec, State state) {
     if (release) {
-      Command remove = Command.shell(FOLDER + "rm -rf \"$d/$1\"", marker(spec));
+      Command remove = Command.shell(FOLDER + "rm -rf \"$d/$1\" \"$r\"", marker(spec));
       return new Plan.Action<>(
           List.of(Change.of("plan", "used", "unused", new Step.Run(remove))),
           Plan.CheckVerdict.CHANGES);
     }
-    Command claim = Command.shell(FOLDER + "mkdir -p \"$d\" && mkdir \"$d/$1\"", marker(spec));
+    Command claim =
+        Command.shell(
+            FOLDER
+                + "mkdir -p \"$d\" && mkdir \"$d/$1\" || { [ ! -e \"$d/$1\" ] && mkdir -p \"${r%/*}\" && mkdir \"$r\"; }",
+            marker(spec));
     return state.used()
         ? Plan.refused("Plan already used", "A plan is applied once. Make a new plan.")
         : new Plan.Action<>(

@@ -43,7 +43,8 @@ lock() {
     read -r _pid _run _word <"$_lock"
     if [ "$_run" != "$1" ]; then
       _mine=yes
-      echo "$$ $1 ${_run:--} $2" >"$_lock"
+      # A full disk must not prevent the change that frees it. The next change tries again.
+      echo "$$ $1 ${_run:--} $2" >"$_lock" || { flock -u 9 9>&9; exec 9>&-; return 0; }
     fi
   fi
   flock -s 9 9>&9
