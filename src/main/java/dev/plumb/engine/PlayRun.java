@@ -53,7 +53,12 @@ public final class PlayRun {
     this.context = shared.tasks();
     this.handlers =
         new PlayHandlers(
-            play, instances, context.expressions(), shared.markers(), context.mode().check());
+            play,
+            instances,
+            context.expressions(),
+            context.preparer(),
+            shared.markers(),
+            context.mode().check());
     this.runner = new TaskRunner(target, hosts, handlers, shared);
     this.failures = new BatchFailures(hosts, target.maxFailPercentage());
   }
@@ -108,7 +113,8 @@ public final class PlayRun {
       runHandlers(
           host ->
               force ? !host.isUnreachable() && !host.hasEndedPlay() : host.isActive() && !isStopped,
-          List.of());
+          List.of(),
+          true);
     }
     if (!isStopped) {
       runner.forEach(hosts(HostRun::isActive), handlers::warnOfLostMarkers);
@@ -227,12 +233,13 @@ public final class PlayRun {
    * Runs the notified handlers in their order, also those that an earlier run left pending.
    *
    * @param place where they run among the tasks
+   * @param isLast whether the tasks have ended
    */
-  private void runHandlers(Predicate<HostRun> reached, List<Block.Position> place) {
+  private void runHandlers(Predicate<HostRun> reached, List<Block.Position> place, boolean isLast) {
     if (handlers.all().isEmpty()) {
       return;
     }
-    runner.forEach(hosts(reached), handlers::restoreNotifications);
+    runner.forEach(hosts(reached), host -> handlers.beginFlush(host, isLast));
     // A handler may notify earlier ones.
     while (hosts(reached).stream()
         .anyMatch(host -> handlers.all().stream().anyMatch(host.handlers()::isNotified))) {
@@ -263,7 +270,8 @@ public final class PlayRun {
         if (!instance.isHandler()) {
           runHandlers(
               host -> on.contains(host) && runs(instance, host),
-              instance.task().location().blocks());
+              instance.task().location().blocks(),
+              false);
           // After a failed handler, a host has missed the others.
           on.forEach(host -> host.reach(instance, handlers.all()));
         }

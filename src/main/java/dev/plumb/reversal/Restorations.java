@@ -125,9 +125,11 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
           .forEach(
               (marker, as) -> {
                 String name = HandlerMarkers.name(marker);
+                // Another use of a role serves another application.
+                String general = HandlerMarkers.hasUse(marker) ? marker : name;
                 List<String> namesakes =
                     existing.contains(name)
-                        ? List.of(name)
+                        ? List.of(general)
                         : own.keySet().stream()
                             .flatMap(Restorations::names)
                             .filter(
@@ -148,7 +150,7 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
                           work.due()
                               .addAll(
                                   find(
-                                      name,
+                                      general,
                                       as,
                                       plays.stream()
                                           .collect(
@@ -317,14 +319,14 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
   }
 
   private void runHandlers(PlayRun play, List<Work> all) {
-    List<Task> handlers = play.handlers().all().stream().map(TaskInstance::task).toList();
     List<Work> due =
         all.stream()
             .filter(work -> work.due().stream().anyMatch(each -> each.play().equals(play)))
             .toList();
     if (!due.isEmpty()) {
       PlayRun run = newRun(play.target().play(), due, List.of());
-      run.handlers().addIncluded(TaskInstance.ofHandlers(play.target().play(), handlers));
+      run.handlers()
+          .addIncluded(play.handlers().all().stream().map(TaskInstance::copyOfHandler).toList());
       for (Work work : due) {
         work.due().stream()
             .filter(each -> each.play().equals(play))

@@ -38,6 +38,9 @@ public final class HandlerMarkers {
   private static final int SLUG_LENGTH = 40;
   private static final int DIGEST_LENGTH = 12;
 
+  /** The line that {@link #write} prints if a marker is missing afterwards. */
+  static final String UNWRITTEN = "/";
+
   private HandlerMarkers() {}
 
   /**
@@ -64,6 +67,11 @@ public final class HandlerMarkers {
   /** Returns the name in a marker with a place, or in one of its files. */
   public static String name(String marker) {
     return marker.split("[_@]", 2)[0];
+  }
+
+  /** Returns whether a marker is for one of several uses of a role. */
+  public static boolean hasUse(String marker) {
+    return MarkerPlace.of(marker).filter(place -> !place.use().isEmpty()).isPresent();
   }
 
   /** Leaves out each mere name that another marker repeats with its place. */
@@ -97,14 +105,18 @@ public final class HandlerMarkers {
   /**
    * Writes files of markers, and prints the names of the new ones. Nobody else may write any.
    *
+   * <p>The status is always 0: a full disk must not prevent the change that frees it. A file with a
+   * place counts even without its content. A mere name would then be for anybody, so it is removed.
+   *
    * @param notes their names, each of which a space and the content can follow
    */
   public static Step write(Collection<String> notes) {
     return step(
         "# mark as pending:\n"
             + FIND_FOLDER
-            + "umask 022; mkdir -p \"$d\" && cd \"$d\" && chmod go-w . && "
-            + "for a; do n=${a%% *}; [ -e \"$n\" ] || { printf %s \"${a#\"$n\"}\" >\"$n\" && printf '%s\\n' \"$n\"; } || exit 1; done",
+            + "umask 022; mkdir -p \"$d\" && cd \"$d\" && chmod go-w . || { echo /; exit; }; "
+            + "for a; do n=${a%% *}; [ ! -e \"$n\" ] || continue; printf %s \"${a#\"$n\"}\" >\"$n\" || "
+            + "case $n in *@*) [ -e \"$n\" ] || n=/;; *) rm -f -- \"$n\";; esac; printf '%s\\n' \"$n\"; done",
         notes);
   }
 

@@ -1,16 +1,18 @@
 package dev.plumb.engine.handler;
 
 import dev.plumb.engine.event.RoundTrip.Cause;
-import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.RunAs;
+import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,6 +21,7 @@ final class HandlerRecovery {
 
   private final List<TaskInstance> instances;
   private final List<TaskInstance> handlers;
+  private final Preparer preparer;
   private final MarkerOwners owners;
   private final boolean check;
 
@@ -28,55 +31,61 @@ final class HandlerRecovery {
   HandlerRecovery(
       List<TaskInstance> instances,
       List<TaskInstance> handlers,
+      Preparer preparer,
       MarkerOwners owners,
       boolean check) {
+    this.preparer = preparer;
     this.owners = owners;
     this.instances = instances;
     this.handlers = handlers;
     this.check = check;
   }
 
-  /** Returns the users whose markers may name a handler of this play. */
-  private List<RunAs> markerOwners(HandlerHost host) {
-    // A handler that notifies another writes markers, whichever task has led to it.
-    boolean chained = handlers.stream().anyMatch(handler -> !handler.task().notifies().isEmpty());
-    return instances.stream()
-        .flatMap(TaskInstance::withIncluded)
-        .filter(instance -> !instance.task().notifies().isEmpty())
-        .flatMap(instance -> host.prepared().ahead(instance, Set.of()).items().stream())
-        .flatMap(
-            item ->
-                item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                        && (chained || HandlerMarkers.owner(call).isPresent())
-                    ? Stream.of(call.runAs())
-                    : Stream.empty())
-        .distinct()
-        .toList();
-  }
-
-  /** Adds the probe of the markers to the first request. */
+  /** Adds the probe of the markers to the first request of each user. */
   void probeMarkers(HandlerHost host) {
-    markerOwners(host).forEach(as -> host.session().piggyback(as, HandlerMarkers.probe()));
+    MarkerUsers users = MarkerUsers.of(instances, handlers, host, preparer);
+    Stream.concat(users.active().stream(), users.possible().stream())
+        .forEach(as -> host.session().piggyback(as, HandlerMarkers.probe()));
   }
 
-  /** Notifies the handlers that an earlier run left pending. */
-  void restoreNotifications(HandlerHost host) {
-    for (RunAs as : markerOwners(host)) {
-      // The markers of this run are known anyway.
-      if (host.session().piggybacked(Cause.HANDLER_MARKERS, as, HandlerMarkers.probe())
-          instanceof Reading.Observed<?>(Set<?> notes)) {
-        notes.stream().map(Object::toString).sorted().forEach(note -> restore(note, as, host));
+  /**
+   * Notifies the handlers that an earlier run left pending.
+   *
+   * @param isComplete whether includes have added all their handlers
+   */
+  void restoreNotifications(HandlerHost host, boolean isComplete) {
+    MarkerUsers users = MarkerUsers.of(instances, handlers, host, preparer);
+    users.active().forEach(as -> restoreAll(as, host, isComplete));
+    for (RunAs as : users.possible()) {
+      // A play without facts may be for a host that is not there yet.
+      if (host.session().roundTrips() > 0 || instances.getFirst().play().gatherFacts()) {
+        try {
+          restoreAll(as, host, isComplete);
+        } catch (UnreachableException _) {
+          // No task needs this user now. Any markers stay for a run that can read them.
+        }
       }
     }
   }
 
-  private void restore(String note, RunAs as, HandlerHost host) {
+  private void restoreAll(RunAs as, HandlerHost host, boolean isComplete) {
+    // The markers of this run are known anyway.
+    if (host.session().piggybacked(Cause.HANDLER_MARKERS, as, HandlerMarkers.probe())
+        instanceof Reading.Observed<?>(Set<?> notes)) {
+      notes.stream()
+          .map(Object::toString)
+          .sorted()
+          .forEach(note -> restore(note, as, host, isComplete));
+    }
+  }
+
+  private void restore(String note, RunAs as, HandlerHost host, boolean isComplete) {
     String file = note.split(" ", 2)[0];
     if (!host.handlers().isPending(file)) {
       return;
     }
     String content = note.substring(file.length()).strip();
-    List<TaskInstance> found = find(file, host, false);
+    List<TaskInstance> found = find(file, host, false, isComplete);
     if (found.isEmpty()) {
       host.handlers().unclaimed().put(file, content);
     } else {
@@ -86,15 +95,25 @@ final class HandlerRecovery {
       if (!host.handlers().isHandled(handler)
           && owners.isOwn(file, content, handler, host.vars())) {
         host.handlers().restore(handler, as, List.of(file, HandlerMarkers.name(file)));
+        if (isInSkippedRole(handler, host)) {
+          owners.warnOfSkipped(handler, host.vars());
+        }
       }
     }
+  }
+
+  private static boolean isInSkippedRole(TaskInstance handler, HandlerHost host) {
+    return !handler.isIncludedOn(host.vars()).orElse(true)
+        || (handler.roleUses().stream().anyMatch(use -> !use.when().isEmpty())
+            && host.prepared().ahead(handler, Set.of()).items().stream()
+                .allMatch(PreparedTask.Item.Skipped.class::isInstance));
   }
 
   void warnOfLostMarkers(HandlerHost host) {
     Map<String, String> unclaimed = host.handlers().unclaimed();
     unclaimed.forEach(
         (file, content) -> {
-          if (lacksName(file)) {
+          if (lacksName(file) || HandlerMarkers.hasUse(file)) {
             owners.warnIfLost(file, content, instances.getFirst().play(), host.vars());
           }
         });
@@ -105,8 +124,9 @@ final class HandlerRecovery {
    * Returns the handlers of this play that a marker stands for.
    *
    * @param allUses whether it stands for each handler that a template names, unless it shows which
+   * @param isComplete whether includes have added all their handlers
    */
-  List<TaskInstance> find(String marker, HandlerHost host, boolean allUses) {
+  List<TaskInstance> find(String marker, HandlerHost host, boolean allUses, boolean isComplete) {
     if (lacksName(marker)) {
       return handlers.stream()
           .filter(
@@ -126,7 +146,7 @@ final class HandlerRecovery {
             .toList();
     List<TaskInstance> named =
         alike.stream().filter(handler -> owners.hasNameOf(marker, handler, host.vars())).toList();
-    List<TaskInstance> possible = named.isEmpty() ? alike : named;
+    List<TaskInstance> possible = ofUse(marker, named.isEmpty() ? alike : named, host, isComplete);
     return possible.stream()
         .filter(
             handler ->
@@ -136,6 +156,24 @@ final class HandlerRecovery {
                         && text.template())
                     || !isShadowed(handler, possible, host))
         .toList();
+  }
+
+  /**
+   * Keeps the handlers of the use of a role that has written a marker. After an edit, either the
+   * variables of the use or the action of its handler identify it.
+   */
+  private List<TaskInstance> ofUse(
+      String marker, List<TaskInstance> alike, HandlerHost host, boolean isComplete) {
+    List<TaskInstance> sameUse =
+        alike.stream().filter(handler -> owners.hasUseOf(marker, handler)).toList();
+    List<TaskInstance> sameAction =
+        (sameUse.isEmpty() ? alike : sameUse)
+            .stream().filter(handler -> owners.hasActionOf(marker, handler, host.vars())).toList();
+    if (!sameAction.isEmpty() || !sameUse.isEmpty()) {
+      return sameAction.isEmpty() ? sameUse : sameAction;
+    }
+    boolean isOnlyUse = isComplete && alike.stream().map(TaskInstance::use).distinct().count() == 1;
+    return isOnlyUse || !HandlerMarkers.hasUse(marker) ? alike : List.of();
   }
 
   /** Returns whether the handler of a marker, or its role, may have been renamed. */
@@ -151,7 +189,8 @@ final class HandlerRecovery {
     String marker = HandlerMarkers.name(handler.task());
     return alike.size() > 1
         && handler.task().listen().isEmpty()
-        && !NotifiedHandlers.find(marker, alike, host.vars(), _ -> marker).contains(handler);
+        && !NotifiedHandlers.find(marker, Optional.empty(), alike, host.vars(), _ -> marker)
+            .contains(handler);
   }
 
   void removeMarkers(HandlerHost host) {

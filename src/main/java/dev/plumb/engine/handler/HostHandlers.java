@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -68,6 +69,18 @@ public final class HostHandlers {
     if (!handled.containsKey(handler)) {
       notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>());
     }
+  }
+
+  /** Passes a notification, with its markers, to a handler that does the same. */
+  void transfer(TaskInstance from, TaskInstance to) {
+    notified
+        .computeIfAbsent(to, _ -> new LinkedHashSet<>())
+        .addAll(notified.getOrDefault(from, Set.of()));
+    notified.remove(from);
+    if (certain.remove(from)) {
+      certain.add(to);
+    }
+    Optional.ofNullable(onlyDrift.remove(from)).ifPresent(isDrift -> noteOrigin(to, isDrift));
   }
 
   /** Returns whether a handler is waiting to run. */

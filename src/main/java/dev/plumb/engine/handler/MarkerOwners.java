@@ -74,7 +74,20 @@ public final class MarkerOwners {
                 handler.task().module(),
                 handler.task().inherited().options().delegateTo(),
                 handler.task().args(),
-                expressions.stableValues(handler, host, _ -> true))));
+                expressions.stableValues(handler, host, _ -> true))),
+        mayHaveOtherUses(handler) ? MarkerPlace.digest(handler.use()) : "");
+  }
+
+  private static boolean mayHaveOtherUses(TaskInstance handler) {
+    Play play = handler.play();
+    return !handler.roleUses().isEmpty()
+        && (handler.isAddedDuringRun()
+            || play.tasks().stream().anyMatch(task -> task.includesRole())
+            || play.handlers().stream()
+                .anyMatch(
+                    other ->
+                        other.name().equals(handler.task().name())
+                            && !other.location().role().equals(handler.task().location().role())));
   }
 
   private List<String> traitsOf(Play play) {
@@ -137,7 +150,8 @@ public final class MarkerOwners {
   boolean isAmbiguous(TaskInstance handler) {
     return checkout.isPresent()
         && ((handler.task().name() instanceof Value.Text name && name.template())
-            || playsWith(handler).size() > 1);
+            || playsWith(handler).size() > 1
+            || mayHaveOtherUses(handler));
   }
 
   /** Returns whether no other play of the run is more like the one in a marker. */
@@ -166,6 +180,31 @@ public final class MarkerOwners {
         && MarkerPlace.of(marker)
             .filter(stored -> stored.action().equals(place(handler, host).action()))
             .isPresent();
+  }
+
+  /** Returns whether a marker was written for the use of a role that has this handler. */
+  boolean hasUseOf(String marker, TaskInstance handler) {
+    return MarkerPlace.of(marker)
+        .filter(stored -> stored.use().equals(MarkerPlace.digest(handler.use())))
+        .isPresent();
+  }
+
+  void warnOfSkipped(TaskInstance handler, HostVars host) {
+    warnOnce(
+        Diagnostic.warning(
+            "Pending handler skipped",
+            handler.task().location().place(),
+            "An earlier apply has left \"%s\" pending on %s, but a condition now skips it with its role. Do its work by hand if the role's change needs it."
+                .formatted(expressions.name(handler, host), host.host())));
+  }
+
+  void warnOfUnwritten(HostName host) {
+    warnOnce(
+        Diagnostic.warning(
+            "Pending handler not stored",
+            Place.NONE,
+            "The directory handlers in /var/lib/plumb, or in the state directory of the task's user, cannot be written on %s. Its disk may be full. If this run ends before its handlers, do their work by hand."
+                .formatted(host)));
   }
 
   /** Warns of a marker that no handler has taken, unless another play is more like its own. */
@@ -203,12 +242,16 @@ public final class MarkerOwners {
     return Words.join(owner.project(), owner.inventory(), owner.playbook(), host.value());
   }
 
+  private static String id(String content) {
+    return Bytes.utf8(content).sha256().hex().substring(0, 8);
+  }
+
   private List<String> notes(HostName host, Collection<String> markers) {
     if (checkout.isEmpty()) {
       return markers.stream().distinct().toList();
     }
     String content = content(host);
-    String id = Bytes.utf8(content).sha256().hex().substring(0, 8);
+    String id = id(content);
     return markers.stream()
         .flatMap(
             marker ->
@@ -228,6 +271,10 @@ public final class MarkerOwners {
     Optional<MarkerPlace> stored = MarkerPlace.of(file);
     if (stored.isEmpty()) {
       return content.isEmpty();
+    }
+    if (content.isEmpty() && checkout.isPresent()) {
+      // A full disk had room only for the name of the file.
+      return file.endsWith("@" + id(content(host.host()))) || hasActionOf(file, handler, host);
     }
     List<String> words;
     try {

@@ -15,8 +15,9 @@ import java.util.stream.IntStream;
  * @param play its file, name, variables and position in the file, the most lasting trait first
  * @param name of the handler, as rendered
  * @param action its module, delegate and arguments, as far as they can be rendered
+ * @param use of its role; empty if the play can have only one
  */
-record MarkerPlace(List<String> play, String name, String action) {
+record MarkerPlace(List<String> play, String name, String action, String use) {
 
   private static final int DIGITS = 4;
   private static final int TRAITS = 6;
@@ -27,7 +28,7 @@ record MarkerPlace(List<String> play, String name, String action) {
 
   /** Returns the place in a marker, or in the name of its file; empty for a mere name. */
   static Optional<MarkerPlace> of(String marker) {
-    String[] parts = marker.split("[_@]", -1);
+    String[] parts = marker.split("@", 2)[0].split("_", -1);
     if (parts.length < 2 || parts[1].length() != DIGITS * TRAITS) {
       return Optional.empty();
     }
@@ -35,11 +36,18 @@ record MarkerPlace(List<String> play, String name, String action) {
         IntStream.range(0, TRAITS)
             .mapToObj(i -> parts[1].substring(i * DIGITS, (i + 1) * DIGITS))
             .toList();
-    return Optional.of(new MarkerPlace(traits.subList(0, 4), traits.get(4), traits.get(5)));
+    return Optional.of(
+        new MarkerPlace(
+            traits.subList(0, 4), traits.get(4), traits.get(5), parts.length > 2 ? parts[2] : ""));
   }
 
   String marker(Task handler) {
-    return HandlerMarkers.name(handler) + "_" + String.join("", play) + name + action;
+    return HandlerMarkers.name(handler)
+        + "_"
+        + String.join("", play)
+        + name
+        + action
+        + (use.isEmpty() ? "" : "_" + use);
   }
 
   /** Returns how much a play is like its own. A trait outweighs all that follow it. */

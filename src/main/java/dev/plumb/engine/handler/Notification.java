@@ -8,8 +8,10 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +30,12 @@ public final class Notification {
   private final Optional<RunAs> markerOwner;
 
   private boolean written;
+
+  /** Whether the host could not store the markers. */
+  private boolean isOwed;
+
   private boolean kept = true;
-  private List<String> newMarkers = List.of();
+  private final Set<String> newMarkers = new LinkedHashSet<>();
 
   /**
    * @param call notifies them; its task may be a handler itself
@@ -56,27 +62,48 @@ public final class Notification {
    */
   public List<Step> markerSteps(boolean elsewhere) {
     if (elsewhere) {
-      List<Step> own = markerSteps(false);
-      markersWritten(
-          own.isEmpty()
-              ? List.of()
-              : host.session().executeBookkeeping(Cause.HANDLER_MARKERS, as, own));
+      writeNow(markerSteps(false));
       return List.of();
     }
-    return handlers.isEmpty() || written || markerOwner.isEmpty()
+    return written ? List.of() : steps();
+  }
+
+  private List<Step> steps() {
+    return handlers.isEmpty() || markerOwner.isEmpty()
         ? List.of()
         : List.of(owners.write(host.vars().host(), handlers.stream().map(this::marker).toList()));
+  }
+
+  private void writeNow(List<Step> steps) {
+    if (!steps.isEmpty()) {
+      markersWritten(host.session().executeBookkeeping(Cause.HANDLER_MARKERS, as, steps));
+    }
   }
 
   /** Records how {@link #markerSteps} ended; existing markers belong to an earlier change. */
   public void markersWritten(List<Exec> endings) {
     if (!endings.isEmpty()) {
       written = true;
-      newMarkers =
-          endings.getFirst() instanceof Exec.Exited exited
-              ? exited.out().lines().toList()
-              : newMarkers;
+      if (endings.getFirst() instanceof Exec.Exited exited) {
+        exited.out().lines().forEach(newMarkers::add);
+        isOwed = newMarkers.remove(HandlerMarkers.UNWRITTEN);
+      }
       host.handlers().addOwnMarkers(newMarkers);
+    }
+  }
+
+  /** Replaces the markers of a change that was made before its turn, and expected others. */
+  public void replaceMarkers() {
+    removeNewMarkers();
+    writeNow(steps());
+  }
+
+  private void removeNewMarkers() {
+    if (!newMarkers.isEmpty()) {
+      host.session()
+          .executeBookkeeping(
+              Cause.HANDLER_MARKERS, as, List.of(HandlerMarkers.remove(newMarkers)));
+      newMarkers.clear();
     }
   }
 
@@ -101,10 +128,15 @@ public final class Notification {
   public void notifyHandlers(Status judged) {
     if (judged == Status.CHANGED) {
       handlers.forEach(handler -> host.handlers().notify(handler, files(handler), cause));
-    } else if ((judged == Status.OK || !kept) && !newMarkers.isEmpty()) {
-      host.session()
-          .executeBookkeeping(
-              Cause.HANDLER_MARKERS, as, List.of(HandlerMarkers.remove(newMarkers)));
+      if (isOwed) {
+        // The change may have freed the disk.
+        writeNow(steps());
+      }
+      if (isOwed) {
+        owners.warnOfUnwritten(host.vars().host());
+      }
+    } else if (judged == Status.OK || !kept) {
+      removeNewMarkers();
     }
   }
 

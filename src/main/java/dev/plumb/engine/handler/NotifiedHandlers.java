@@ -7,6 +7,7 @@ import dev.plumb.project.playbook.Location;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.WhenCondition;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +24,12 @@ final class NotifiedHandlers {
    * handlers only where its condition holds. Handlers of includes that have not begun are found if
    * there are no others, because a role may consist of handlers.
    *
+   * @param cause the task that notifies, whose own use of a role is preferred
    * @param nameOf returns the rendered name of a handler
    */
   static List<TaskInstance> find(
       String name,
+      Optional<TaskInstance> cause,
       List<TaskInstance> handlers,
       HostVars host,
       Function<TaskInstance, String> nameOf) {
@@ -41,17 +44,82 @@ final class NotifiedHandlers {
         included.add(handler);
       }
     }
-    List<TaskInstance> found = find(name, included, nameOf);
-    return found.isEmpty() ? find(name, possible, nameOf) : found;
+    List<TaskInstance> found = find(name, cause, included, nameOf);
+    return found.isEmpty() ? find(name, cause, possible, nameOf) : found;
+  }
+
+  private static List<TaskInstance> find(
+      String name,
+      Optional<TaskInstance> cause,
+      List<TaskInstance> handlers,
+      Function<TaskInstance, String> nameOf) {
+    List<TaskInstance> matching =
+        lastUses(
+            handlers.stream()
+                .filter(
+                    each ->
+                        each.task().listen().contains(name)
+                            || each.isCalled(name, nameOf.apply(each)))
+                .toList());
+    List<TaskInstance> found = select(name, matching, nameOf);
+    if (cause.isEmpty() || found.size() == matching.size()) {
+      return found;
+    }
+    return found.stream()
+        .map(
+            handler -> {
+              TaskInstance own =
+                  ofOwnUse(
+                      ofOwnItem(handler, cause.get(), name, matching, nameOf),
+                      cause.get(),
+                      matching);
+              // Listeners that all run do not replace each other.
+              return found.contains(own) ? handler : own;
+            })
+        .distinct()
+        .toList();
+  }
+
+  /** In a loop over roles, the role of another item does not replace the handlers of this one. */
+  private static TaskInstance ofOwnItem(
+      TaskInstance handler,
+      TaskInstance cause,
+      String name,
+      List<TaskInstance> matching,
+      Function<TaskInstance, String> nameOf) {
+    return handler
+        .includeSharedWith(cause)
+        .map(include -> include.roleUses().size())
+        .filter(outer -> handler.sharedUses(cause) <= outer)
+        .map(outer -> matching.stream().filter(each -> each.sharedUses(cause) > outer).toList())
+        .flatMap(
+            own ->
+                select(name, own, nameOf).stream()
+                    .filter(each -> nameOf.apply(each).equals(nameOf.apply(handler)))
+                    .findFirst())
+        .orElse(handler);
+  }
+
+  /** Returns the same handler in the use of its role that is nearest to a task. */
+  private static TaskInstance ofOwnUse(
+      TaskInstance handler, TaskInstance cause, List<TaskInstance> matching) {
+    Comparator<TaskInstance> nearness =
+        Comparator.comparingInt(cause::sharedUses).thenComparing(each -> each.hasItemOf(cause));
+    TaskInstance nearest = handler;
+    for (TaskInstance other : matching.reversed()) {
+      if (nearness.compare(other, nearest) > 0 && other.task().isWrittenAt(handler.task())) {
+        nearest = other;
+      }
+    }
+    return nearest;
   }
 
   /**
    * Returns all handlers that listen to a notification, and one that has the name. As in Ansible,
    * that is the first one of the role or play that was read last.
    */
-  private static List<TaskInstance> find(
-      String name, List<TaskInstance> handlers, Function<TaskInstance, String> nameOf) {
-    List<TaskInstance> distinct = lastUses(handlers);
+  private static List<TaskInstance> select(
+      String name, List<TaskInstance> distinct, Function<TaskInstance, String> nameOf) {
     Optional<TaskInstance> called = Optional.empty();
     for (TaskInstance handler : distinct) {
       if (handler.isCalled(name, nameOf.apply(handler))

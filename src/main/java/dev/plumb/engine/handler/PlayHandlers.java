@@ -3,6 +3,7 @@ package dev.plumb.engine.handler;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.StaticChecks;
 import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -38,15 +40,16 @@ public final class PlayHandlers {
       Play play,
       List<TaskInstance> tasks,
       TaskExpressions expressions,
+      Preparer preparer,
       MarkerOwners owners,
       boolean check) {
     this.owners = owners;
     this.handlers = new ArrayList<>(TaskInstance.ofHandlers(play, play.handlers()));
     this.expressions = expressions;
-    this.recovery = new HandlerRecovery(tasks, handlers, owners, check);
+    this.recovery = new HandlerRecovery(tasks, handlers, preparer, owners, check);
   }
 
-  /** Adds the handlers of an included role, unless an earlier use of the role has added them. */
+  /** Adds the handlers of an included role, unless an equal use of the role has added them. */
   public void addIncluded(List<TaskInstance> included) {
     for (TaskInstance handler : included) {
       if (handlers.stream().noneMatch(handler::isRepeatOf)) {
@@ -108,7 +111,11 @@ public final class PlayHandlers {
         }
         List<TaskInstance> found =
             NotifiedHandlers.find(
-                name.toString(), handlers, host, handler -> expressions.name(handler, host));
+                name.toString(),
+                Optional.of(cause),
+                handlers,
+                host,
+                handler -> expressions.name(handler, host));
         if (found.isEmpty()) {
           unknown.accept(StaticChecks.unknownHandler(name.toString(), cause.task(), handlers));
         }
@@ -123,9 +130,14 @@ public final class PlayHandlers {
     return Collections.unmodifiableList(handlers);
   }
 
-  /** Notifies the handlers that an earlier run left pending. */
-  public void restoreNotifications(HandlerHost host) {
-    recovery.restoreNotifications(host);
+  /**
+   * Notifies the handlers that an earlier run left pending, and merges those that do the same.
+   *
+   * @param isLast whether the play has ended, so that no include adds more handlers
+   */
+  public void beginFlush(HandlerHost host, boolean isLast) {
+    recovery.restoreNotifications(host, isLast);
+    EqualHandlers.merge(handlers, host);
   }
 
   /** Warns of the pending handlers that the play, with all its includes, has lacked. */
@@ -142,7 +154,7 @@ public final class PlayHandlers {
   public Map<Task, String> find(String marker, HandlerHost host) {
     Map<Task, String> found = new LinkedHashMap<>();
     recovery
-        .find(marker, host, true)
+        .find(marker, host, true, true)
         .forEach(handler -> found.put(handler.task(), owners.marker(handler, host.vars())));
     return found;
   }

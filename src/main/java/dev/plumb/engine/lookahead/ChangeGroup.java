@@ -48,6 +48,9 @@ public final class ChangeGroup {
 
     boolean permits(ModuleCall<?, ?> call);
 
+    /** Returns whether an include around a task has not begun yet. */
+    boolean beginsInclude(TaskInstance instance);
+
     /**
      * Returns the steps that write the markers of the handlers that a call notifies.
      *
@@ -69,6 +72,9 @@ public final class ChangeGroup {
 
   /** So many of the first calls are in sync after the last of them. */
   private int verifiedCalls = 1;
+
+  /** From the start of an included role on, a name may notify another handler than it does now. */
+  private boolean entersRole;
 
   private int independent;
   private long bytes;
@@ -149,7 +155,9 @@ public final class ChangeGroup {
   }
 
   private boolean add(TaskInstance instance, List<PreparedTask.Item> items) {
+    entersRole |= !instance.roleUses().isEmpty() && rules.beginsInclude(instance);
     return accepts(instance)
+        && !(entersRole && !instance.task().notifies().isEmpty())
         && items.stream()
             .allMatch(
                 item ->

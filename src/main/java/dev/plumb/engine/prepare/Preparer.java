@@ -142,6 +142,21 @@ public final class Preparer {
     return preparation.prepare();
   }
 
+  /** Returns the user of a task whatever its conditions; empty if only its turn shows that. */
+  public Optional<RunAs> user(TaskInstance instance, HostVars host) {
+    Task task = instance.task();
+    HostScope scope =
+        new HostScope(
+            run, host, instance.play(), Optional.of(task), Map.of(), Moment.ahead(Set.of(), false));
+    try {
+      return Optional.of(
+          new TaskUser(task, host, connection, templates, scope)
+              .runAs(task.inherited().options().delegateTo().isPresent()));
+    } catch (UnknownValueException | BadInputException _) {
+      return Optional.empty();
+    }
+  }
+
   /** Returns whether anything may happen before its task's turn. */
   public boolean looksAhead() {
     return probes.lookahead();

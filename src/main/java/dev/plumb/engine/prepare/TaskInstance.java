@@ -9,11 +9,16 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.EarlyRead;
 import dev.plumb.project.playbook.Include;
 import dev.plumb.project.playbook.Play;
+import dev.plumb.project.playbook.Role;
+import dev.plumb.project.playbook.RoleUse;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.WhenCondition;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +29,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +45,17 @@ public final class TaskInstance {
   /** Below one task of a play. Each level of includes multiplies those below it. */
   private static final int MAX_NESTED = 50_000;
 
+  private static final Pattern NO_NAME = Pattern.compile("\\W+");
+
   private final Play play;
   private final Task task;
   private final TaskPotential potential;
   private final int depth;
   private final boolean isHandler;
   private final @Nullable TaskInstance parent;
+
+  /** The include that has added this handler to the play during the run. */
+  private @Nullable TaskInstance addedBy;
 
   /** Counts the includes within includes below the same task of the play. */
   private final AtomicInteger nested;
@@ -211,8 +223,35 @@ public final class TaskInstance {
                         isHandler,
                         level > depth ? this : parent))
             .toList(),
-        TaskInstance.ofHandlers(
-            play, found.handlers().stream().map(each -> withItem(each, loopVars)).toList()));
+        handlers(found.handlers(), loopVars));
+  }
+
+  private List<TaskInstance> handlers(List<Task> found, Map<String, Value> loopVars) {
+    Set<List<RoleUse>> withItem =
+        found.stream()
+            .filter(each -> mayUse(each, loopVars.keySet()))
+            .map(TaskInstance::roleUses)
+            .collect(Collectors.toSet());
+    return found.stream()
+        .map(
+            each ->
+                withItem.contains(roleUses(each))
+                    ? handler(each.withOuterVars(loopVars), loopVars, this)
+                    : handler(each, Map.of(), this))
+        .toList();
+  }
+
+  private TaskInstance handler(
+      Task handler, Map<String, Value> loopVars, @Nullable TaskInstance include) {
+    TaskInstance made =
+        new TaskInstance(play, handler, 0, new AtomicInteger(), loopVars, true, null);
+    made.addedBy = include;
+    return made;
+  }
+
+  /** Returns a new instance of this handler, for another run of its play. */
+  public TaskInstance copyOfHandler() {
+    return handler(task, outerVars, addedBy);
   }
 
   /** Discards what it has included before its turn, if that was an empty file. */
@@ -236,11 +275,61 @@ public final class TaskInstance {
         || ProblemKind.TOO_MANY_INCLUDES.matches(problem);
   }
 
-  /** The parameters of a role may use the item. Without any, its handlers are the same for all. */
-  private static Task withItem(Task handler, Map<String, Value> loopVars) {
-    return handler.location().role().filter(role -> !role.params().map().isEmpty()).isPresent()
-        ? handler.withOuterVars(loopVars)
-        : handler;
+  /** Returns whether a handler may use an item. Otherwise one handler serves all items. */
+  private static boolean mayUse(Task handler, Set<String> loopVars) {
+    List<Value> written = new ArrayList<>(List.of(handler.name(), handler.args()));
+    roleUses(handler).forEach(use -> written.add(use.variables()));
+    handler
+        .location()
+        .role()
+        .ifPresent(role -> written.addAll(List.of(role.defaults(), role.vars())));
+    Set<String> words = new HashSet<>();
+    Value.list(written)
+        .forEachScalar(
+            each -> {
+              if (each instanceof Value.Text text && text.template()) {
+                words.addAll(List.of(NO_NAME.split(text.text())));
+              }
+            });
+    return !Collections.disjoint(words, loopVars)
+        || handler.location().role().filter(role -> !role.params().map().isEmpty()).isPresent();
+  }
+
+  /** Returns the uses of the roles around it, outermost first. */
+  public List<RoleUse> roleUses() {
+    return roleUses(task);
+  }
+
+  private static List<RoleUse> roleUses(Task task) {
+    return task.location().role().map(Role::uses).orElse(List.of());
+  }
+
+  /** Returns what the handlers of one use of a role have in common. */
+  public List<Object> use() {
+    return List.of(roleUses(), outerVars);
+  }
+
+  /** Returns how many uses of roles are around both tasks. */
+  public int sharedUses(TaskInstance other) {
+    int first = Arrays.mismatch(roleUses().toArray(), other.roleUses().toArray());
+    return first < 0 ? roleUses().size() : first;
+  }
+
+  /** Returns whether this handler is for the item of a loop around a task. */
+  public boolean hasItemOf(TaskInstance other) {
+    return !outerVars.isEmpty()
+        && Stream.concat(Stream.of(other), other.includes())
+            .anyMatch(each -> each.outerVars.equals(outerVars));
+  }
+
+  public boolean isAddedDuringRun() {
+    return addedBy != null;
+  }
+
+  /** Returns the include that has brought both this handler and a task, for any of its items. */
+  public Optional<TaskInstance> includeSharedWith(TaskInstance other) {
+    return Optional.ofNullable(addedBy)
+        .filter(include -> include == other.addedBy || other.includes().anyMatch(include::equals));
   }
 
   /** Returns its task with the variables of an include around it. */
@@ -279,11 +368,15 @@ public final class TaskInstance {
     return known;
   }
 
-  /** Returns whether an earlier use of the same role has brought the same task. */
+  /** Returns whether an equal use of the same role has brought the same task. */
   public boolean isRepeatOf(TaskInstance known) {
-    return known.task().location().place().toString().equals(task().location().place().toString())
+    return known.task().isWrittenAt(task)
         && known.task().inherited().connection().equals(task().inherited().connection())
-        && known.task().inherited().vars().equals(task().inherited().vars());
+        && known.task().inherited().vars().equals(task().inherited().vars())
+        && known.roleUses().equals(roleUses())
+        // A host may have skipped the include of the known one.
+        && known.task().inherited().when().stream()
+            .allMatch(each -> each.isTrue() || task.inherited().when().contains(each));
   }
 
   /** Returns this instance and everything that it has included. */

@@ -3,7 +3,6 @@ package dev.plumb.engine.session;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Exec;
-import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.Optional;
 /** The early changes of a host whose tasks have not run yet. Used by one thread at a time. */
 final class EarlyChanges {
 
-  private record Ended(EarlyChange<?, ?> change, List<Exec> steps) {}
+  record Ended(EarlyChange<?, ?> change, List<Exec> steps) {}
 
   private final Map<CallKey, Ended> changes = new HashMap<>();
 
@@ -47,17 +46,8 @@ final class EarlyChanges {
     return Optional.ofNullable(changes.get(new CallKey(call))).map(ended -> ended.change().state());
   }
 
-  /**
-   * Removes the early change of a call, and returns how its steps ended.
-   *
-   * @throws HostLockedException.OutdatedProbesException if the call has other steps by now: it must
-   *     be probed and planned again
-   */
-  Optional<List<Exec>> take(HostName host, ModuleCall<?, ?> call, CallSteps steps) {
-    Ended ended = changes.remove(new CallKey(call));
-    if (ended != null && !ended.change().steps().equals(steps)) {
-      throw new HostLockedException.OutdatedProbesException(host);
-    }
-    return Optional.ofNullable(ended).map(Ended::steps);
+  /** Removes the early change of a call, and returns how its steps ended. */
+  Optional<Ended> take(ModuleCall<?, ?> call) {
+    return Optional.ofNullable(changes.remove(new CallKey(call)));
   }
 }

@@ -344,16 +344,19 @@ public final class HostSession {
     }
   }
 
-  /**
-   * Returns how the steps of a call ended, if they were sent with the batch of an earlier call.
-   *
-   * @throws HostLockedException.OutdatedProbesException if other steps were sent for it
-   */
-  public synchronized Optional<StepResults> takeEarlyResults(
-      ModuleCall<?, ?> call, CallSteps steps) {
+  /** Returns how the steps of a call ended, if they were sent with the batch of an earlier call. */
+  public synchronized Optional<StepResults> takeEarlyResults(ModuleCall<?, ?> call) {
     return early
-        .take(host, call, steps)
-        .map(ended -> new StepResults(steps, ended, true, true, Map.of(), remote.redaction()));
+        .take(call)
+        .map(
+            ended ->
+                new StepResults(
+                    ended.change().steps(),
+                    ended.steps(),
+                    true,
+                    true,
+                    Map.of(),
+                    remote.redaction()));
   }
 
   /**

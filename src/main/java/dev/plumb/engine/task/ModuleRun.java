@@ -63,6 +63,9 @@ final class ModuleRun<S extends Record, T> {
 
   private boolean isRepeated;
 
+  /** The changes of which a step has succeeded. They count even if a repetition finds none. */
+  private List<Change> made = List.of();
+
   /**
    * @param notification its markers are written to the host before a change
    */
@@ -88,6 +91,9 @@ final class ModuleRun<S extends Record, T> {
         if (outcome.status() == Status.FAILED && isGrouped && !isRepeated) {
           isRepeated = true;
           continue;
+        }
+        if (outcome.status() == Status.OK && !made.isEmpty()) {
+          outcome = outcome.with(Status.CHANGED).with(made);
         }
         return isInBackground() ? BackgroundJob.withJob(outcome) : outcome;
       } catch (HostLockedException.OutdatedProbesException _) {
@@ -171,10 +177,16 @@ final class ModuleRun<S extends Record, T> {
     // The lookahead prepares upcoming tasks, which is wasted if an earlier batch had these steps.
     StepResults results =
         session
-            .takeEarlyResults(call, steps)
+            .takeEarlyResults(call)
             .orElseGet(() -> send(before, lookahead.batch(call, steps, group(before), true)));
     Optional<Reading<T>> after = reprobe(results);
     endSteps(results);
+    if (!results.isLost() && !results.steps().markers().equals(steps.markers())) {
+      notification.replaceMarkers();
+    }
+    if (results.own().stream().anyMatch(Exec::exitedWithZero)) {
+      made = changes;
+    }
     if (after.isEmpty()) {
       // The next run will not repeat the steps that succeeded, so it must run their handlers.
       notification.stepsFailed(
@@ -502,6 +514,11 @@ final class ModuleRun<S extends Record, T> {
     public boolean permits(ModuleCall<?, ?> call) {
       return context.gate().rejection(host.name(), call).isEmpty()
           && !context.services().dead().holdsBack(host.name(), call);
+    }
+
+    @Override
+    public boolean beginsInclude(TaskInstance instance) {
+      return instance.isIncludedOn(host.vars()).isEmpty();
     }
 
     @Override

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param vars override the play's variables
  * @param params set where the role is used; override {@code vars}
  * @param parent the role that uses this one, whose variables it sees
- * @param entries those that lead to this use of the role; none for its handlers, which serve all
- *     uses
+ * @param entries those that lead to this use of the role; none for its handlers
+ * @param uses those of the roles around it, outermost first, and its own
  */
 public record Role(
     String name,
@@ -27,7 +27,8 @@ public record Role(
     Value.Entries vars,
     Value.Entries params,
     Optional<Role> parent,
-    List<RoleEntry> entries) {
+    List<RoleEntry> entries,
+    List<RoleUse> uses) {
 
   private static final Pattern COLLECTION =
       Pattern.compile(".*/ansible_collections/(\\w+)/(\\w+)/roles/.*");
@@ -36,7 +37,8 @@ public record Role(
   public Role forHandlers() {
     return entries.isEmpty()
         ? this
-        : new Role(name, folder, defaults, vars, params, parent.map(Role::forHandlers), List.of());
+        : new Role(
+            name, folder, defaults, vars, params, parent.map(Role::forHandlers), List.of(), uses);
   }
 
   /** Returns a variable of this role, or of the nearest role that uses it. */

@@ -193,6 +193,16 @@ public record Task(
             listen);
   }
 
+  /** Returns whether it includes a role that is read during the run. */
+  public boolean includesRole() {
+    return has(ModuleTrait.INCLUDES_ROLE);
+  }
+
+  /** Returns whether both come from the same lines, as in two uses of a role. */
+  public boolean isWrittenAt(Task other) {
+    return location.place().toString().equals(other.location.place().toString());
+  }
+
   /** Returns the same task with only the variables that an include around it sees. */
   public Task in(WhenCondition.IncludeScope scope) {
     Location at =

@@ -16,7 +16,7 @@ final class Handlers {
 
   /** Returns whether this use of the role is new. */
   boolean addRole(Role role, List<WhenCondition> when) {
-    return roles.add(List.of(role.folder(), role.params(), when));
+    return roles.add(List.of(role.folder(), role.params(), role.uses(), when));
   }
 
   void addAll(List<Task> handlers) {

@@ -10,6 +10,7 @@ import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.Remedy;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.RoleEntry;
+import dev.plumb.project.playbook.RoleUse;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.read.SharedVariables.Exported;
 import dev.plumb.value.Value;
@@ -132,7 +133,8 @@ final class RoleReader {
               Stream.concat(
                       around.role().stream().flatMap(outer -> outer.entries().stream()),
                       entry.stream())
-                  .toList());
+                  .toList(),
+              uses(name, variables, around));
       List<Task> tasks = new ArrayList<>();
       InheritedKeywords inner = around.inRole(role, folder.toString());
       boolean inherits =
@@ -164,6 +166,14 @@ final class RoleReader {
     }
   }
 
+  private static List<RoleUse> uses(String name, Variables variables, InheritedKeywords around) {
+    RoleUse own =
+        RoleUse.of(name, variables.vars().overriddenBy(variables.params()), around.inherited());
+    return Stream.concat(
+            around.role().stream().flatMap(outer -> outer.uses().stream()), Stream.of(own))
+        .toList();
+  }
+
   /** Returns a role that also has the variables of its dependencies. */
   private Role withVariablesOf(Exported dependencies, Role role) {
     if (dependencies.defaults().map().isEmpty() && dependencies.vars().map().isEmpty()) {
@@ -181,7 +191,8 @@ final class RoleReader {
         loading.combine(dependencies.vars(), role.vars()),
         role.params(),
         role.parent(),
-        role.entries());
+        role.entries(),
+        role.uses());
   }
 
   private List<Task> readRole(

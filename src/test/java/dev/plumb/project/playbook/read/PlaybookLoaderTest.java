@@ -383,6 +383,7 @@ class PlaybookLoaderTest {
             Value.Entries.EMPTY,
             Value.Entries.EMPTY,
             Optional.empty(),
+            List.of(),
             List.of());
     assertThat(SearchPath.of(List.of(role), "roles/r/tasks", "site.yml").files("a.conf"))
         .map(Path::toString)
