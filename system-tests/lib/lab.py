@@ -41,7 +41,9 @@ class Status(TypedDict):
     """A part of `lab status --json`. The state is up, partial or down."""
 
     state: str
+    directory: str
     inventory: str
+    gateway: str
     hosts: list[Host]
 
 

@@ -7,11 +7,11 @@ import subprocess
 import textwrap
 from collections.abc import Callable
 
-from recording import HERE, Recording, lab
+from recording import HERE, LAB, Recording
 
 
 def install(packages: str) -> None:
-    lab("ssh", "node0", f"apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends {packages}")
+    LAB.output("node0", f"apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends {packages}")
 
 
 def converge(recording: Recording, arguments: str) -> None:
@@ -36,7 +36,7 @@ def tutorial(recording: Recording) -> None:
             recording.run(line.removeprefix("plumb "), works="typo" not in line)
         else:
             subprocess.run(["sh", "-c", line], cwd=recording.project, stdout=subprocess.DEVNULL, check=True)
-    lab("ssh", "node0", "systemctl stop nginx; for site in /etc/nginx/sites-enabled/*; do echo >>$site; done")
+    LAB.output("node0", "systemctl stop nginx; for site in /etc/nginx/sites-enabled/*; do echo >>$site; done")
     converge(recording, "web.yml")
     recording.snapshot("localhost", "node0")
 
@@ -56,16 +56,16 @@ def examples(recording: Recording) -> None:
 
 def scenarios(recording: Recording) -> None:
     install("acl bzip2 file git openssh-client openssl python3 rsync unzip xz-utils zip")
-    lab("ssh", "node0", "cat >/run/server.py", text=(HERE / "server.py").read_text())
+    LAB.output("node0", "cat >/run/server.py", stdin=(HERE / "server.py").read_text())
     recording.write("tree/sub/a", "a\n")
     recording.write("upload.bin", "\0\1\2x")
-    lab("ssh", "node0", "cat >/srv/upload.bin", text=(recording.project / "upload.bin").read_text())
+    LAB.output("node0", "cat >/srv/upload.bin", stdin=(recording.project / "upload.bin").read_text())
     recording.write("hello.sh", '#!/bin/sh\necho "hello [$LC_ALL]"\n')
     for port, file in enumerate(sorted(recording.release.glob("src/test/resources/scenarios/*.yml")), 8100):
         recording.write(file.name, "- hosts: all\n  gather_facts: false\n  tasks:\n" + textwrap.indent(file.read_text(), "    "))
         if "${url}" in file.read_text():
             url = f"http://127.0.0.1:{port}"
-            lab("ssh", "node0", f"mkdir /srv/{file.stem} && systemd-run --unit server-{port} python3 /run/server.py /srv/{file.stem} {port}"
+            LAB.output("node0", f"mkdir /srv/{file.stem} && systemd-run --unit server-{port} python3 /run/server.py /srv/{file.stem} {port}"
                 f" && curl -s --retry 60 --retry-delay 1 --retry-connrefused {url}/echo")
             recording.run(f"apply {file.name} -i LAB --limit node0 -e dir=/srv/{file.stem} -e url={url}")
         else:
@@ -105,7 +105,7 @@ def takeover(recording: Recording) -> None:
         recording.run(f"check {arguments} --drift-only")
     recording.run(f"plan {site} -e app_release=2 -o next.plan", released=True)
     recording.run("apply --plan next.plan --allow-unknown")
-    lab("ssh", "node0", "chmod 600 /etc/app.conf; gpasswd -d bob staff")
+    LAB.output("node0", "chmod 600 /etc/app.conf; gpasswd -d bob staff")
     recording.run(f"check {site} -e app_release=2")
     recording.snapshot("node0")
 

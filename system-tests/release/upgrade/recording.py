@@ -1,13 +1,16 @@
 """Runs one plumb, and records what users can observe as named values."""
 
 import json
-import os
 import shlex
 import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "lib"))
+from lab import Lab, chosen_name  # type: ignore
+
+LAB = Lab(chosen_name("upgrade"))
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parents[2]
 SNAPSHOT = (HERE / "snapshot.sh").read_text()
@@ -16,17 +19,10 @@ FIXED_COMMITS = dict.fromkeys(["GIT_AUTHOR_DATE", "GIT_COMMITTER_DATE"], "2026-0
 OWN_STATE = ["unshare", "--mount", "sh", "-ec", 'mkdir -p state /var/lib/plumb; mount --bind state /var/lib/plumb; exec "$@"', "sh"]
 
 
-def lab(*words: str, text: str = "") -> str:
-    done = subprocess.run([TOP / "lab/lab", *words], input=text, capture_output=True, text=True, errors="replace", check=False)
-    if done.returncode:
-        sys.exit(f"lab {' '.join(words)} failed:\n{done.stdout}{done.stderr}")
-    return done.stdout
-
-
 class Recording:
     def __init__(self, part: str, plumb: Path, release: Path, project: Path) -> None:
         self.part, self.plumb, self.release, self.project = part, plumb, release, project
-        self.status = json.loads(lab("status", "--json"))
+        self.status = LAB.status()
         self.facts: dict[str, str] = {}
         self.step = 0
         self.home = project / "home"
@@ -49,7 +45,7 @@ class Recording:
         report = self.project / f"report-{self.step}.json"
         if words[0] in ("apply", "check", "plan", "run"):
             words += ["--report", f"json={report}"]
-        done = subprocess.run([*OWN_STATE, plumb, *words], cwd=self.project, env=os.environ | FIXED_COMMITS | {"HOME": str(self.home)},
+        done = subprocess.run([*OWN_STATE, plumb, *words], cwd=self.project, env=LAB.environment | FIXED_COMMITS | {"HOME": str(self.home)},
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", check=False)
         # Two equal failures would compare nothing.
         if works and done.returncode not in (0, 2) and plumb.parent == self.release:
@@ -86,7 +82,7 @@ class Recording:
             if host == "localhost":
                 text = subprocess.run(["sh", "-c", SNAPSHOT, "sh", "."], cwd=self.home, capture_output=True, text=True, check=True).stdout
             else:
-                text = lab("ssh", host, "sh -s", text=SNAPSHOT)
+                text = LAB.output(host, "sh -s", stdin=SNAPSHOT)
             for line in text.splitlines():
                 name, _, value = line.partition("\t")
                 self.facts[f"{self.part} {self.step} {host} {name}"] = value
