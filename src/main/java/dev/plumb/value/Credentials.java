@@ -21,16 +21,22 @@ public final class Credentials {
               + "|authorization|(?:api|private|access|secret|auth)[_-]?key(?:_base)?"
               + "|(?<!by|com|ask|proxy_|gi_|grpc_)pass|[_.-]pw)|pw|rediscli_auth)");
 
+  /** In capitals, a key is rarely that of a mapping, and a name can end with its stage. */
+  private static final Pattern VARIABLE_NAME =
+      Pattern.compile(
+          "(?!.*(?:PUB|GPG|HOST|CACHE|SORT|PRIMARY|PARTITION))[A-Z\\d_]+_(?:KEY|PAT)"
+              + "|\\w*(?:PASSWORD|SECRET|TOKEN|API_KEY)_(?:PROD|PRODUCTION|STAGING|DEV|TEST|OLD|NEW|B64|\\d+)");
+
   private static final int MAX_NAME_LENGTH = 100;
 
   /** They name a credential only in the query of a URL. */
   private static final Set<String> QUERY_NAMES =
       Set.of("key", "auth", "sig", "signature", "x-amz-signature");
 
-  /** Switches, and references to a variable, a command or a file. */
+  /** Switches, public keys, and references to a variable, a command or a file. */
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "(?s)(?i:true|false|yes|no|on|off|none|null)|\\.*|\\$[A-Z_\\d]+|(?:\\$[({]|`|\\{\\{"
+          "(?s)(?i:true|false|yes|no|on|off|none|null)|\\.*|\\$[A-Z_\\d]+|(?:\\$[({]|`|ssh-(?:rsa|ed25519)|\\{\\{"
               + "|(?:file:|@)?(?:~|\\.|/(?:dev|etc|home|opt|root|run|srv|tmp|usr|var))/).*");
 
   /** Between the words of a command line, or of a printed list. */
@@ -42,6 +48,8 @@ public final class Credentials {
   private static final Pattern QUOTE = Pattern.compile("'\\\\''|'\"'\"'|\\\\?['\"]");
   private static final Pattern NEXT_ITEM = Pattern.compile(",(?:\\s|$|[\\w-]{1,40}=|\")");
   private static final Pattern USER = Pattern.compile("[^\\s:%,]{0,100}+[:%,]");
+  private static final Pattern TO_CHPASSWD =
+      Pattern.compile(":[^\\s|]{1,200}+ *+\\| *+(?:sudo )?chpasswd");
   private static final Pattern PORTS = Pattern.compile("[\\d.]{1,15}:\\d");
   private static final Pattern URL_PASSWORD =
       Pattern.compile("(\\w://[^\\s/?#:@\"<>]*:)[^\\s/?#\"<>]+@");
@@ -101,7 +109,8 @@ public final class Credentials {
   public static boolean isName(String name) {
     return name.length() <= MAX_NAME_LENGTH
         && !name.matches("(OLD)?PWD")
-        && NAME.matcher(name.toLowerCase(Locale.ROOT)).matches();
+        && (NAME.matcher(name.toLowerCase(Locale.ROOT)).matches()
+            || VARIABLE_NAME.matcher(name).matches());
   }
 
   static boolean isCredential(String name, String value) {
@@ -174,6 +183,9 @@ public final class Credentials {
       if (word.equals(option) || (option.length() == 2 && word.startsWith(option))) {
         return shortOption(start, start + option.length());
       }
+    }
+    if (previous.equals("echo") && after(TO_CHPASSWD, end) > end) {
+      return value(end + 1, quoteAround(start, end));
     }
     int value = isAt(end, "=:'\"\\ \t") ? after(SIGN, end) : end;
     if (value > end) {
