@@ -3,7 +3,10 @@ package dev.plumb.lab;
 import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -160,5 +163,21 @@ class DaemonFallbackLabTest {
 
     assertThat(LabHosts.check(folder, "node1:node2", PLAY, "-e", BAD).endedWith(2).out())
         .contains("known after apply: an earlier task changes the content of /etc/sample.conf");
+  }
+
+  @Tag("long")
+  @Test
+  void restoresTheFilesThatAReleaseHasKept() throws IOException {
+    byte[] kept = Files.readAllBytes(Path.of("src/test/resources/released/0.5.0/daemons.tar"));
+    apply(BAD, "killed=yes").endedWith(0);
+    output(
+        "node1",
+        "systemctl enable sample; echo %s | base64 -d | tar -xC /var/lib/plumb"
+            .formatted(Base64.getEncoder().encodeToString(kept)));
+
+    LabHosts.apply(folder, "node1", PLAY, "-e", BAD).endedWith(3);
+
+    assertThat(output("node1", "systemctl is-active sample; cat /etc/sample.conf"))
+        .isEqualTo("active\n: released");
   }
 }

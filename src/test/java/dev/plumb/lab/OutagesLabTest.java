@@ -47,7 +47,7 @@ class OutagesLabTest {
   void remove() {
     output(
         HOST,
-        "systemctl stop shop mailer; systemctl reset-failed; cd /run/systemd/system; rm shop.service mailer.service; systemctl daemon-reload");
+        "systemctl stop shop mailer; systemctl reset-failed; cd /run/systemd/system; rm -f shop.service mailer.service /run/db.env; systemctl daemon-reload");
   }
 
   @Test
