@@ -113,8 +113,10 @@ class Flow:
         name, topics = self.name("role"), self.topics
         self.files |= {f"roles/{name}/{part}/main.yml": self.variables(part) for part in ("defaults", "vars")}
         if self.happens(0.3):
-            self.files[f"roles/{name}/handlers/main.yml"] = [self.handler(f"{name}h", [])]
-            self.topics = [*topics, f"{name}h"]
+            # Below a loop, a role keeps its own handler on purpose: applications.py has that.
+            topic = "shared" if self.seed % 3 == 0 and not self.around else f"{name}h"
+            self.files[f"roles/{name}/handlers/main.yml"] = [self.handler(topic, [])]
+            self.topics = [*topics, topic]
         # In plumb's language, an include runs its dependencies again.
         if (self.jinja or kind == "roles") and self.happens(0.5):
             self.files[f"roles/{name}/meta/main.yml"] = {"dependencies": ["base"]}

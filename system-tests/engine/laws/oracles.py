@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from applications import wrong_restarts
 from project import HOSTS, PROJECT, SECRET, WORK, Project
 from sandbox import INVENTORY, Sandbox, write_inventory
 
@@ -128,6 +129,7 @@ def on_hosts(project: Project, plumb: Plumb, reference: Plumb, sandbox: Sandbox,
     apply, state = plumb.run("apply", project, *login, warm=warm), sandbox.state()
     totals.update([mode, *("check " + each["status"] for each in check.ended), *("apply " + each["status"] for each in apply.ended)])
     yield from leaks(apply)
+    yield from (("law 3: handlers of another use", each) for each in wrong_restarts())
     if state != desired:
         yield f"law 1: other hosts, {mode}", difference(sorted(desired.items()), sorted(state.items()))
     elif apply.results() != expected.results():
