@@ -22,12 +22,12 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Tests tagged "lab" need root and three lab hosts; -DskipLab skips them. -->
     <skipLab>false</skipLab>
-    <!-- Runs of lab tests at the same time need separate summaries. -->
-    <lab.summary>failsafe-summary</lab.summary>
+    <!-- Runs of tests at the same time need separate summaries. -->
+    <tests.summary>failsafe-summary</tests.summary>
     <!-- Tests tagged "long" are too slow for every build; -DleftOut=none runs them too. -->
     <leftOut>long</leftOut>
-    <!-- Tests tagged "process" start servers or JVMs, and run in "verify". -->
-    <laterTests>lab,process</laterTests>
+    <!-- Tests tagged "process" start servers or JVMs. They run in "verify", like the unit tests tagged "slow". -->
+    <laterTests>lab,process,slow</laterTests>
     <tests.java>${project.basedir}/src/build/tests/bin/java</tests.java>
     <tests.options>-Xmx1500m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -XX:-UsePerfData -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</tests.options>
     <!-- More JVMs than cores, because tests often wait for a process. -->
@@ -349,6 +349,7 @@
         <version>3.5.4</version>
         <configuration>
           <excludedGroups>${leftOut}</excludedGroups>
+          <summaryFile>${project.build.directory}/failsafe-reports/${tests.summary}.xml</summaryFile>
           <includes>
             <include>**/*Test.java</include>
           </includes>
@@ -364,7 +365,7 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <groups>process &amp; !lab</groups>
+              <groups>(process | slow) &amp; !lab</groups>
               <jvm>${tests.java}</jvm>
             </configuration>
           </execution>
@@ -376,7 +377,6 @@
             <configuration>
               <groups>lab</groups>
               <forkCount>1</forkCount>
-              <summaryFile>${project.build.directory}/failsafe-reports/${lab.summary}.xml</summaryFile>
               <skipITs>${skipLab}</skipITs>
               <systemPropertyVariables>
                 <plumb.packaged>${release.packaged}</plumb.packaged>
@@ -551,7 +551,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn test -Dtest=NAME compiles only what changed, and also runs a test that is tagged "process". -->
+      <!-- mvn test -Dtest=NAME compiles only what changed, and also runs a test that is tagged "process" or "slow". -->
       <id>named-test</id>
       <activation>
         <property>
@@ -584,28 +584,24 @@
       </build>
     </profile>
     <profile>
-      <!-- skipTests would skip the process and lab tests too. -->
-      <id>without-unit-tests</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>true</skipTests>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- It takes longer than the compilation itself, so only CI selects it. -->
+      <!-- It takes longer than the compilation itself, so src/build/error-prone selects the files. -->
       <id>error-prone</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>error-prone</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.build.directory}/error-prone/sources</compileSourceRoot>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/error-prone/classes</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
             <configuration>
               <!-- Error Prone needs internals of javac, which only a separate process can export. -->
               <fork>true</fork>

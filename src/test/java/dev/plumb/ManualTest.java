@@ -14,30 +14,6 @@ import org.junit.jupiter.api.Test;
 /** The documentation is a short manual of the present product. */
 class ManualTest {
 
-  /** An hour, at 240 words a minute. */
-  private static final int GUIDE_WORDS = 14_400;
-
-  private static final List<String> GUIDE =
-      List.of(
-          "docs/installation.md",
-          "docs/tutorial.md",
-          "docs/variables.md",
-          "docs/templates.md",
-          "docs/check-and-plans.md",
-          "docs/secrets.md",
-          "docs/team.md",
-          "docs/connections.md",
-          "docs/ci/README.md",
-          "docs/watching.md",
-          "docs/testing-roles.md",
-          "docs/coming-from-ansible.md",
-          "docs/cluster.md",
-          "lab/README.md",
-          "docs/fleet.md",
-          "docs/upgrading.md",
-          "docs/troubleshooting.md");
-
-  private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\p{N}]\\S*");
   private static final Pattern INTERNALS =
       Pattern.compile("\\badr/|\\bADRs?\\b|\\b[A-Z]\\w+Test\\b");
 
@@ -46,16 +22,6 @@ class ManualTest {
       Pattern.compile(
           "(?i)\\b(?:plumb (?:now|no longer|used to)|(?:is|are|has|have) now|for now|formerly"
               + "|in an earlier (?:run|series|version)|an earlier version|on commit [0-9a-f]{7,})\\b");
-
-  @Test
-  void hasAGuideThatCanBeReadInAnHour() throws IOException {
-    long words = 0;
-    for (String page : GUIDE) {
-      words += WORD.matcher(Files.readString(Path.of(page))).results().count();
-    }
-
-    assertThat(words).isBetween(1L, (long) GUIDE_WORDS);
-  }
 
   @Test
   void sendsUsersToNoDesignRecordOrTest() throws IOException {

@@ -27,9 +27,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 
 /** Whatever a parser gets, it returns a result or an error that can be printed. */
+@Tag("slow")
 class ParserFuzzTest {
 
   private static final String SEED = "1";

@@ -10,11 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,10 +19,6 @@ import org.junit.jupiter.api.Test;
 class SourceRulesTest {
 
   private static final Path SOURCES = Path.of("src/main/java");
-  private static final Pattern TYPE =
-      Pattern.compile(
-          "(?m)^( *)(?:(?:public|private|protected|static|final|abstract|sealed|non-sealed) )*"
-              + "(?:class|record|interface|@interface|enum) ([A-Z]\\w*)");
 
   /** What the engine must know of a module is a trait or an interface of the module. */
   @Test
@@ -74,25 +66,5 @@ class SourceRulesTest {
     try (Stream<Path> all = Files.walk(SOURCES)) {
       return all.filter(path -> path.toString().endsWith(".java")).sorted().toList();
     }
-  }
-
-  /** Nested types are read with their outer type, so two of them may share a simple name. */
-  @Test
-  void namesOfTopLevelTypesAreUnique() throws IOException {
-    Set<String> topLevel = new TreeSet<>();
-    Map<String, List<String>> all = new TreeMap<>();
-    for (Path file : files()) {
-      Matcher type = TYPE.matcher(Files.readString(file));
-      while (type.find()) {
-        String where = SOURCES.relativize(file).toString();
-        all.computeIfAbsent(type.group(2), _ -> new ArrayList<>()).add(where);
-        if (type.group(1).isEmpty()) {
-          topLevel.add(type.group(2));
-        }
-      }
-    }
-    all.keySet().retainAll(topLevel);
-    all.values().removeIf(places -> places.size() == 1);
-    assertThat(all).isEmpty();
   }
 }

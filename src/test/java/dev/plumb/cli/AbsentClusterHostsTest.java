@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Host a has the cluster's secret, and does not run the task that b runs. */
+@Tag("slow")
 class AbsentClusterHostsTest {
   private static final String SECRET =
       "cluster_secret: {path: '{{ playbook_dir }}/secret-{{ inventory_hostname }}'}";

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Projects of Ansible, unchanged, on the control machine. */
+@Tag("slow")
 class AnsibleContentTest {
 
   private static final String PLAY = "- hosts: all\n  gather_facts: false\n";

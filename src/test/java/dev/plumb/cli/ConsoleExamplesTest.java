@@ -17,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the {@code console} blocks of pages in their order, with the files that the pages show, and
  * compares the output. {@code -Dplumb.record=true} writes it.
  */
+@Tag("slow")
 class ConsoleExamplesTest {
 
   private static final Pattern BLOCK =

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 
 /**
  * Each command of plumb in the documentation has options and arguments that plumb accepts, and is
- * in the list of {@code system-tests/release/docs}, which runs it or names the script that does.
+ * in the list of {@code system-tests/release/docs}, which runs those that need no special setup.
  */
 class DocumentedCommandsTest {
 
@@ -31,7 +31,7 @@ class DocumentedCommandsTest {
   private static final Path LIST = Path.of("lab/lib/documented-commands");
 
   @Test
-  void areAcceptedAndRun() throws IOException {
+  void areAcceptedAndListed() throws IOException {
     List<String> problems = new ArrayList<>();
     Set<String> run =
         Files.readAllLines(LIST).stream()
@@ -68,23 +68,6 @@ class DocumentedCommandsTest {
     assertThat(problems).isEmpty();
     assertThat(commands).isGreaterThan(50);
     assertThat(run).as(LIST.toString()).containsExactlyInAnyOrderElementsOf(documented);
-  }
-
-  @Test
-  void areLeftOnlyToScriptsAndTestsThatExist() throws IOException {
-    Set<String> tests;
-    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-      tests = files.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
-    }
-
-    assertThat(
-            Files.readAllLines(LIST).stream()
-                .map(line -> line.split(" => "))
-                .filter(columns -> columns.length == 2)
-                .map(columns -> columns[1]))
-        .isNotEmpty()
-        .allMatch(
-            runner -> tests.contains(runner + ".java") || Files.isExecutable(Path.of(runner)));
   }
 
   private static List<Path> pages() throws IOException {

@@ -3,6 +3,7 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Additions to a directory. {@code TeamLabTest} has those to accounts, groups, keys and crontabs.
  */
+@Tag("slow")
 class ExclusivePlacesTest extends TeamFixture {
 
   private static final String SITE = "{name: site, copy: {dest: ~d/site, content: x}}";

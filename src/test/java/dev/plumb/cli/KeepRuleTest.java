@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * {@code TeamLabTest} and {@code AdditionRulesTest} have the rules that this machine cannot show.
  */
+@Tag("slow")
 class KeepRuleTest extends TeamFixture {
 
   private static final Path PAGE = Path.of("docs/run-reference.md");

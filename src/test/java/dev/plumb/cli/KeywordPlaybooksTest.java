@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * playbook with the same output without it proves nothing and fails. {@code -Dplumb.record=true}
  * writes the outputs.
  */
+@Tag("slow")
 class KeywordPlaybooksTest {
 
   private static final Path FOLDER = Path.of("src/test/resources/keywords");

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits of docs/limits.md: up to each one input works, past it the error has a location. */
+@Tag("slow")
 class LimitsTest {
 
   private static final String SLOW = "a".repeat(60) + "!";

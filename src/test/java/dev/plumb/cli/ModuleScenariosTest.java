@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Applies the tasks in {@code src/test/resources/scenarios} to this machine. They prepare a
  * situation in {@code dir}, run a module and assert what it did.
  */
+@Tag("slow")
 class ModuleScenariosTest {
 
   @TempDir private Path folder;

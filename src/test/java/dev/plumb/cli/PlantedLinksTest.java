@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * they will write: they leave root's files unchanged, and copy no secret to where others can read
  * it. {@code system-tests/hosts/attack} shows the same with links that appear in the meantime.
  */
+@Tag("slow")
 class PlantedLinksTest {
 
   private static final int NOBODY = 65534;

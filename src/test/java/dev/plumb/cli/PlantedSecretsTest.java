@@ -25,6 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Plants secrets wherever a project can have them, and searches everything that plumb writes, and
  * the arguments of every process meanwhile.
  */
+@Tag("slow")
 class PlantedSecretsTest {
 
   /** Each secret is Plant and two digits, with other characters around. Base64 has its core. */

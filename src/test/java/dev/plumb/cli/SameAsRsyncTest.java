@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares {@code synchronize} with rsync on generated trees, rules and options. {@code
  * -Dplumb.trees=N} tries more.
  */
+@Tag("slow")
 class SameAsRsyncTest {
   private static final List<String> NAMES = List.of("a", "b", "c d", "x.log", "y.txt", ".env");
   private static final List<String> PATTERNS =

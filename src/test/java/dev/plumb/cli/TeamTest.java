@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prune and undo in a project that several people rename, split and merge with git. */
+@Tag("slow")
 class TeamTest extends TeamFixture {
   private static final String FOOTPRINT =
       "footprint: [{writes: '${path}'}, {link: '${path}.link', to: '${path}'}]\n";

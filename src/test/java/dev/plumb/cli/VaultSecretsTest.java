@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was encrypted shows in no output, whatever a playbook does with it. */
+@Tag("slow")
 class VaultSecretsTest {
 
   private static final String PASSWORD = "s3cret & käse";

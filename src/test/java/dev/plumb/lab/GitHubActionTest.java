@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script of {@code action.yml}, with a program in PATH that prints its arguments. */
+@Tag("slow")
 class GitHubActionTest {
 
   @TempDir private Path directory;

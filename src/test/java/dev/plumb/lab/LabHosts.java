@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.InProcess;
 import dev.plumb.json.JsonReader;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -93,11 +93,11 @@ public final class LabHosts {
     return run(process(Path.of("plumb").toAbsolutePath(), words).directory(directory.toFile()));
   }
 
-  /** Runs the launcher in the checkout, with more options for its JVM. */
-  static Ran launchWith(String jvmOptions, String... words) {
-    ProcessBuilder plumb = process(Path.of("plumb").toAbsolutePath(), words);
-    plumb.environment().put("_JAVA_OPTIONS", jvmOptions);
-    return run(plumb);
+  /** Removes the lab that {@code plumb test --base} has made for a project. */
+  static void forgetTwins(Path project) {
+    String own = NAME.substring(0, Math.min(NAME.length(), 16));
+    String digest = Bytes.utf8(project.toString()).sha256().hex().substring(0, 8);
+    lab("--name", own + "-twins-" + digest, "down", "--forget").endedWith(0);
   }
 
   /** Runs a command of {@code lab/vm}. */
@@ -199,16 +199,7 @@ public final class LabHosts {
 
   /** Runs parts of an acceptance script in {@code lab/}; all of them must succeed. */
   static void shows(String script, String... names) {
-    shows(Map.of(), script, names);
-  }
-
-  /**
-   * @param settings variables of the script's environment, unless they are set already
-   */
-  static void shows(Map<String, String> settings, String script, String... names) {
-    ProcessBuilder shows = process(Path.of("system-tests", script), names);
-    settings.forEach(shows.environment()::putIfAbsent);
-    run(shows).endedWith(0);
+    run(process(Path.of("system-tests", script), names)).endedWith(0);
   }
 
   /** Runs a line of shell that must succeed, and returns its output. */

@@ -82,7 +82,7 @@ final class Linter {
     List<String> command = new ArrayList<>(linter);
     files.forEach(file -> command.add(file.toString()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("MYPYPATH", "lab/stand-ins/lib");
+    builder.environment().put("MYPYPATH", "lab/stand-ins/lib:system-tests/lib");
     Process process;
     try {
       process = builder.start();

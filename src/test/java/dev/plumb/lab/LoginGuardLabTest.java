@@ -117,10 +117,8 @@ class LoginGuardLabTest {
               """)
           .endedWith(0);
 
-      String afterTimer =
-          "while ls -d /run/plumb-login-* >/dev/null 2>&1; do sleep 1; done; cat /etc/sudoers.d/zz";
-      assertThat(output("node0", afterTimer)).isEqualTo("# harmless");
-      assertThat(output("node1", afterTimer)).startsWith("deploy");
+      assertThat(output("node0", "cat /etc/sudoers.d/zz")).isEqualTo("# harmless");
+      assertThat(output("node1", "cat /etc/sudoers.d/zz")).startsWith("deploy");
     } finally {
       HOSTS.forEach(host -> output(host, "rm -f /etc/sudoers.d/zz"));
     }

@@ -25,6 +25,7 @@ class NotebookSyncTest {
 
   @Test
   @Tag("process")
+  @Tag("long")
   void letsOnlyTheNotebooksHostChangeTheCopies() throws Exception {
     assumeThat(run("sh", "-c", "rsync -V && socat -V && unshare --mount --pid --fork true"))
         .withFailMessage("needs rsync, socat and root")

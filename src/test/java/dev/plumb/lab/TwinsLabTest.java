@@ -1,10 +1,8 @@
 package dev.plumb.lab;
 
-import static dev.plumb.lab.LabHosts.lab;
 import static dev.plumb.lab.LabHosts.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.value.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +42,7 @@ class TwinsLabTest {
 
   @AfterEach
   void forgetTwins() {
-    String own = LabHosts.NAME.substring(0, Math.min(LabHosts.NAME.length(), 16));
-    String digest = Bytes.utf8(directory.toString()).sha256().hex().substring(0, 8);
-    lab("--name", own + "-twins-" + digest, "down", "--forget").endedWith(0);
+    LabHosts.forgetTwins(directory);
   }
 
   private void write(String name, String text) throws IOException {

@@ -44,6 +44,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /**
  * The framing on each shell that may be a host's {@code /bin/sh}; those not here are passed over.
  */
+@Tag("slow")
 class EveryShellTest {
 
   /** Shells that are some system's {@code /bin/sh}, or can be made it. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * file and a line in another file. To save processes, 20 histories share their runs; their edits
  * and changes by hand are independent. {@code -Dplumb.histories=1000} runs more.
  */
+@Tag("slow")
 class RepairModelTest {
 
   private static final int TOGETHER = 20;

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A repair restarts a batch only after the health checks of the earlier ones have passed. */
+@Tag("slow")
 class RollingRepairTest {
   private static final String[] HOSTS = {"-i", "a,b,c,d,e"};
 

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts of a large inventory that are one machine, and so have one record. */
+@Tag("slow")
 class SharedRecordTest {
   @TempDir private Path root;
   private LocalCheckout checkout;

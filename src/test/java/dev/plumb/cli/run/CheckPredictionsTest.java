@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Generated playbooks: a check must not report a task as in sync that an apply then changes, nor
  * the reverse. For more of them: {@code -Dplumb.seed=100 -Dplumb.playbooks=1000}.
  */
+@Tag("slow")
 class CheckPredictionsTest {
 
   private static final int PLAYBOOKS = Integer.getInteger("plumb.playbooks", 12);

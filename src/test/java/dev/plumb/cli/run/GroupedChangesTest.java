@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Generated playbooks: changes that are sent in one request must end as if each task was run by
  * itself. For more of them: {@code -Dplumb.seed=100 -Dplumb.playbooks=1000}.
  */
+@Tag("slow")
 class GroupedChangesTest {
 
   private static final int PLAYBOOKS = Integer.getInteger("plumb.playbooks", 6);

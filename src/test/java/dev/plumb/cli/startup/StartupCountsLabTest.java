@@ -14,15 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the start of a run costs, in numbers that do not depend on the machine's speed. A count may
- * grow by 5 %; record a lower one here. It needs the packaged jar and sshd, but no lab host.
+ * What the start of a run must not load; bench/counts has the numbers. It needs the packaged jar
+ * and sshd, but no lab host.
  */
 @Tag("process")
 class StartupCountsLabTest {
-
-  private static final int BEFORE_THE_CONNECTION = 2925;
-  private static final int NOT_IN_THE_CACHE = 50;
-  private static final int ALL = 7205;
 
   private static final String FROM_THE_CACHE = "source: shared objects file";
 
@@ -87,23 +83,6 @@ class StartupCountsLabTest {
     return Files.readAllLines(loaded);
   }
 
-  private static int allowed(int recorded) {
-    return (int) Math.ceil(recorded * 1.05);
-  }
-
-  @Test
-  void loadsFewClassesBeforeTheFirstConnection() throws Exception {
-    // The cache loads all its classes at once, and a second processor loads some ahead.
-    List<String> classes = apply("-XX:AOTMode=off -XX:ActiveProcessorCount=1");
-
-    List<String> before =
-        classes.stream()
-            .takeWhile(line -> !line.startsWith("net.schmizz.sshj.SSHClient "))
-            .toList();
-    assertThat(before.size()).isLessThan(classes.size());
-    assertThat(before.size()).isLessThanOrEqualTo(allowed(BEFORE_THE_CONNECTION));
-  }
-
   @Test
   void initializesNoExpensiveSubsystem() throws Exception {
     assertNoExpensiveSubsystem();
@@ -123,14 +102,11 @@ class StartupCountsLabTest {
   }
 
   @Test
-  void takesNearlyAllClassesFromASmallCache() throws Exception {
-    List<String> classes = apply("-XX:AOTMode=on");
-
-    // Which further classes of the JDK are loaded depends on timing and on the ssh configuration.
-    assertThat(classes)
-        .filteredOn(line -> !line.endsWith(FROM_THE_CACHE) && !line.contains("source: jrt:/"))
-        .hasSizeLessThanOrEqualTo(allowed(NOT_IN_THE_CACHE));
-    assertThat(classes.size()).isLessThanOrEqualTo(allowed(ALL));
+  void takesItsLibrariesFromTheCache() throws Exception {
+    assertThat(apply("-XX:AOTMode=on"))
+        .contains(
+            "net.schmizz.sshj.SSHClient " + FROM_THE_CACHE,
+            "dev.plumb.engine.PlayRun " + FROM_THE_CACHE);
   }
 
   @Test

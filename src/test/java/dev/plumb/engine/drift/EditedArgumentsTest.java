@@ -17,12 +17,14 @@ import dev.plumb.project.catalog.Modules;
 import dev.plumb.value.Redaction;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Records a call of each built-in module, and labels a difference after each edit of an argument,
  * and after changes of the host.
  */
+@Tag("slow")
 class EditedArgumentsTest {
   private static final Change ANY = Change.of("state", "absent", "present");
 

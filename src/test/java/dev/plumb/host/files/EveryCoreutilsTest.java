@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The probes of files, answered by the real programs of each implementation that is installed. */
 @ParameterizedClass
 @ValueSource(strings = {"gnu", "busybox", "uutils"})
+@Tag("slow")
 class EveryCoreutilsTest {
 
   @Parameter String implementation = "";

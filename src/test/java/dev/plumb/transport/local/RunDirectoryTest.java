@@ -14,9 +14,11 @@ import dev.plumb.transport.shell.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Outputs that are too large, and a host that loses them. */
+@Tag("slow")
 class RunDirectoryTest {
 
   private static final String REMOVE_DIRECTORY =
