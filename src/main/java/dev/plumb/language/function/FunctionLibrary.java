@@ -242,7 +242,7 @@ public final class FunctionLibrary {
   }
 
   private static Optional<JinjaPlugins> preceding(Kind kind, String name, Surroundings around) {
-    return around.plugins().filter(plugins -> plugins.precedes(kind, name));
+    return around.pluginPrecedes(kind, name) ? around.plugins() : Optional.empty();
   }
 
   private static Optional<Object> plugin(

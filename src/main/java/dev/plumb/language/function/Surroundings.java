@@ -44,6 +44,9 @@ public interface Surroundings {
 
   Optional<JinjaPlugins> plugins();
 
+  /** Unlike {@link #plugins}, it leaves the result reusable: see {@link JinjaPlugins#precedes}. */
+  boolean pluginPrecedes(JinjaPlugins.Kind kind, String name);
+
   /** Notes that the result may be random, so that it is not reused. */
   void noteRandom();
 

@@ -156,6 +156,11 @@ final class JinjaHost implements InterpreterHost {
   }
 
   @Override
+  public boolean pluginPrecedes(JinjaPlugins.Kind kind, String name) {
+    return rendering.pluginPrecedes(kind, name);
+  }
+
+  @Override
   public void noteRandom() {
     rendering.scope().noteVarying();
   }

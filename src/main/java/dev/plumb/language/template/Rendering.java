@@ -118,6 +118,10 @@ final class Rendering implements TemplateHashModel {
     return plugins;
   }
 
+  boolean pluginPrecedes(JinjaPlugins.Kind kind, String name) {
+    return plugins.isPresent() && plugins.get().precedes(kind, name);
+  }
+
   JinjaRendering jinja() {
     if (jinja == null) {
       jinja = new JinjaRendering(this);
