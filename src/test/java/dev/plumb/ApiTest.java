@@ -9,14 +9,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The artifact plumb-api is self-contained: docs/adr/0082-published-artifacts.md. */
+@ArchTag("slow")
+@Tag("slow")
 @AnalyzeClasses(packages = "dev.plumb", importOptions = DoNotIncludeTests.class)
 class ApiTest {
 

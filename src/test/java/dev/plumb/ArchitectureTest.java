@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.FileDescriptor;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The picture in docs/architecture.md, held by the build. */
+@ArchTag("slow")
 @AnalyzeClasses(packages = "dev.plumb", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 

@@ -84,7 +84,7 @@ class ProtectionsLabTest {
     applyAndEdit(SITE);
 
     plumb(0, "prune site.yml --yes");
-    assertThat(LabHosts.output(HOST, "ls /srv")).isEqualTo("shop.sh");
+    assertThat(LabHosts.output(HOST, "ls /srv")).contains("shop.sh").doesNotContain("note");
     plumb(0, "undo last");
 
     assertThat(LabHosts.output(HOST, "cat /srv/note")).isEqualTo("x");

@@ -5,6 +5,7 @@ import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.Moment;
 import dev.plumb.project.playbook.WhenCondition;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,7 +74,9 @@ final class EqualHandlers {
   /** Returns what a handler would do; empty if only its turn shows that. */
   private static Optional<List<Object>> calls(
       TaskInstance handler, HandlerHost host, Moment moment) {
-    if (handler.task().include().isPresent()) {
+    if (handler.task().include().isPresent()
+        || handler.task().notifies().stream()
+            .anyMatch(name -> name instanceof Value.Text text && text.template())) {
       return Optional.empty();
     }
     List<Object> calls = new ArrayList<>();

@@ -229,7 +229,7 @@ public final class TaskInstance {
   private List<TaskInstance> handlers(List<Task> found, Map<String, Value> loopVars) {
     Set<List<RoleUse>> withItem =
         found.stream()
-            .filter(each -> mayUse(each, loopVars.keySet()))
+            .filter(each -> !loopVars.isEmpty() && mayUse(each, loopVars.keySet()))
             .map(TaskInstance::roleUses)
             .collect(Collectors.toSet());
     return found.stream()

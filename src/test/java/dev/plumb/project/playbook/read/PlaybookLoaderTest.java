@@ -313,7 +313,7 @@ class PlaybookLoaderTest {
       Task task = play.tasks().getFirst();
       assertThat(task.location().role().orElseThrow().forHandlers())
           .hasToString(
-              "Role[name=etcd, folder=%s, defaults={port: 1}, vars={port: x}, params={peers: 3}, parent=Optional.empty, entries=[]]"
+              "Role[name=etcd, folder=%s, defaults={port: 1}, vars={port: x}, params={peers: 3}, parent=Optional.empty, entries=[], uses=[RoleUse[role=etcd, variables={port: x, peers: 3}, when=[wanted], becomeUser=Optional.empty, delegateTo=Optional.empty]]]"
                   .formatted(inFolder("roles/etcd")));
       assertThat(task.inherited().when()).hasToString("[wanted]");
       assertThat(task.inherited().tags()).containsExactly("e");
