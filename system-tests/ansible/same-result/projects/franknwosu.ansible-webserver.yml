@@ -1,3 +1,0 @@
-# project: franknwosu.ansible-webserver
-# groups: webservers
-- import_playbook: playbook.yml
