@@ -24,7 +24,7 @@ public final class Credentials {
   /** In capitals, a key is rarely that of a mapping, and a name can end with its stage. */
   private static final Pattern VARIABLE_NAME =
       Pattern.compile(
-          "(?!.*(?:PUB|GPG|HOST|CACHE|SORT|PRIMARY|PARTITION))[A-Z\\d_]+_(?:KEY|PAT)"
+          "(?!.*(?:PUB|APT|GPG|HOST|CACHE|SORT|PRIMARY|PARTITION))[A-Z\\d_]+_(?:KEY|PAT)"
               + "|\\w*(?:PASSWORD|SECRET|TOKEN|API_KEY)_(?:PROD|PRODUCTION|STAGING|DEV|TEST|OLD|NEW|B64|\\d+)");
 
   private static final int MAX_NAME_LENGTH = 100;
@@ -36,7 +36,8 @@ public final class Credentials {
   /** Switches, public keys, and references to a variable, a command or a file. */
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "(?s)(?i:true|false|yes|no|on|off|none|null)|\\.*|\\$[A-Z_\\d]+|(?:\\$[({]|`|ssh-(?:rsa|ed25519)|\\{\\{"
+          "(?s)(?i:true|false|yes|no|on|off|none|null)|\\.*|\\$[A-Z_\\d]+|\\$[a-z]+_[a-z_]+|[\\w./-]*\\.(?:pem|key)"
+              + "|(?:\\.\\*|\\$[({]|`|ssh-(?:rsa|ed25519)|\\{\\{"
               + "|(?:file:|@)?(?:~|\\.|/(?:dev|etc|home|opt|root|run|srv|tmp|usr|var))/).*");
 
   /** Between the words of a command line, or of a printed list. */
@@ -44,6 +45,10 @@ public final class Credentials {
 
   private static final Pattern SIGN =
       Pattern.compile("=(?![=>])|\\\\?['\"]?(?::|[ \\t]{1,40}+=>?(?!=))[ \\t]{0,40}+");
+
+  /** Between the name and the value of a printed pair, as an item of a loop has it. */
+  private static final Pattern TO_VALUE = Pattern.compile("['\"]?, ?['\"]?value['\"]?[:=] ?");
+
   private static final Pattern SCHEME = Pattern.compile("(?i)(?:basic|bearer|token|api-?key) +");
   private static final Pattern QUOTE = Pattern.compile("'\\\\''|'\"'\"'|\\\\?['\"]");
   private static final Pattern NEXT_ITEM = Pattern.compile(",(?:\\s|$|[\\w-]{1,40}=|\")");
@@ -169,6 +174,9 @@ public final class Credentials {
         && (program.equals(NONE) || !previous.matches("-[uh]|--user(name)?|--host"))) {
       program = own;
       return end;
+    }
+    if (isAt(end, ",'\"") && after(TO_VALUE, end) > end && isName(word)) {
+      return value(after(TO_VALUE, end), "");
     }
     if (isOption && isName(word)) {
       int value = isAt(end, "=") ? end + 1 : after(GAP, end);
