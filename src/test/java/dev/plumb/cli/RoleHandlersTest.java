@@ -21,6 +21,7 @@ class RoleHandlersTest extends TeamFixture {
   private static final String LOOP =
       "tasks: [{include_role: {name: app}, vars: {app: '${item}'}, loop: [shop, blog]}]";
   private static final String RESTART = "- {name: restart, shell: 'echo ${app} >>~starts'}";
+  private static final String VARYING = RESTART.replace("echo", "true ${playbook_dir}; echo");
   private static final String MIGRATE =
       "{name: migrate, command: test ! -e ~down, changed_when: false}";
   private static final String INSTALL = "copy: {dest: ~app-2, content: x}, notify: restart";
@@ -165,6 +166,64 @@ class RoleHandlersTest extends TeamFixture {
     sh("rm ~*.conf");
     run(0, "");
     assertThat(starts()).isEqualTo("units shop units blog");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {LOOP, "tasks: [{include_role: {name: '${item}'}, loop: [shop, blog]}]"})
+  void runsTheHandlerOfACommonDependencyOnceBeforeTheOthers(String uses) throws IOException {
+    project(uses, RESTART);
+    write("roles/units/handlers/main.yml", "- {name: units, shell: echo units >>~starts}");
+    Stream.of("app", "shop", "blog")
+        .forEach(role -> write("roles/" + role + "/meta/main.yml", "dependencies: [units]"));
+    sh("rm ~*.conf; sed -i 's/restart/[units, restart]/' roles/*/tasks/main.yml");
+    run(0, "");
+    assertThat(starts()).isEqualTo("units shop blog");
+  }
+
+  @Test
+  void runsACommonHandlerOnceAfterThoseOfEachUse() throws IOException {
+    project(LOOP, RESTART + "\n- {name: nginx, shell: echo nginx >>~starts}");
+    sh("rm ~*.conf; sed -i 's/restart/[nginx, restart]/' roles/*/tasks/main.yml");
+    run(0, "");
+    assertThat(starts()).isEqualTo("shop blog nginx");
+  }
+
+  @Test
+  void listensOnlyToItsOwnItem() throws IOException {
+    project(LOOP, RESTART.replace("name:", "name: bounce, listen:"));
+    run(0, "");
+    assertThat(starts()).isEqualTo("shop");
+  }
+
+  @Test
+  void takesNoHandlerOfAnotherPlayInAnUndo() throws IOException {
+    project("roles: [{role: twin, app: blog}]}\n- {hosts: all, " + LOOP, VARYING);
+    sh("cp -r roles/app roles/twin");
+    run(0, "");
+    plumb(0, "undo last");
+    assertThat(starts()).isEqualTo("shop shop");
+  }
+
+  @Test
+  void losesNoRestartIfAnEditHidesWhichUseItWas() throws IOException {
+    String uses = "roles: [{role: app, app: shop, size: %d}, {role: app, app: blog}]";
+    project(uses.formatted(1), VARYING);
+    run(0, "");
+    project(uses.formatted(2), VARYING);
+    plumb(0, "undo last");
+    assertThat(starts()).startsWith("shop shop");
+  }
+
+  @Test
+  void restartsNoOtherApplicationInAPrune() throws IOException {
+    sh("rm ~shop.conf");
+    project(LOOP, RESTART);
+    commit();
+    run(0, "");
+    project(LOOP.replace("shop, ", ""), RESTART);
+    commit();
+    assertThat(prune()).contains("Handler not run");
+    assertThat(starts()).isEqualTo("shop");
   }
 
   @Test

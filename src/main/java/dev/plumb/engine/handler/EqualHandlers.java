@@ -14,43 +14,93 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
- * Lets the last use of a role run the handlers of an earlier use if they do the same, so that ten
- * sites reload their web server once. A use passes on all its handlers or none, which keeps their
- * order.
+ * Runs a handler once for the uses of a role in which it does the same, so that ten sites reload
+ * their web server once. Its notification moves to another use, but never past a handler of its own
+ * outermost role: a reload of units stays before the restart that needs it.
  */
 final class EqualHandlers {
 
-  private EqualHandlers() {}
+  private final HandlerHost host;
+  private final Moment moment;
+  private final Map<TaskInstance, Optional<List<Object>>> calls = new HashMap<>();
+
+  /** Those that stand for others, whose order depends on their place too. */
+  private final Set<TaskInstance> fixed = new HashSet<>();
+
+  private EqualHandlers(List<TaskInstance> handlers, HandlerHost host) {
+    Set<String> results = new HashSet<>();
+    handlers.forEach(each -> results.addAll(each.potential().variables()));
+    this.host = host;
+    this.moment = Moment.NOW.withNotYetSet(results::contains);
+  }
 
   static void merge(List<TaskInstance> handlers, HandlerHost host) {
-    if (handlers.stream().noneMatch(host.handlers()::isNotified)) {
-      return;
+    if (handlers.stream().anyMatch(host.handlers()::isNotified)) {
+      new EqualHandlers(handlers, host)
+          .merge(
+              handlers.stream()
+                  .filter(
+                      each ->
+                          !each.roleUses().isEmpty()
+                              && each.isIncludedOn(host.vars()).orElse(false))
+                  .toList());
     }
+  }
+
+  /**
+   * A repeated use, such as a common dependency, joins the first one. Others join the last, as in
+   * Ansible.
+   */
+  private void merge(List<TaskInstance> handlers) {
+    Map<List<Object>, List<TaskInstance>> byOutermost = new LinkedHashMap<>();
+    Map<List<Object>, TaskInstance> first = new HashMap<>();
+    for (TaskInstance each : handlers) {
+      byOutermost
+          .computeIfAbsent(
+              List.of(each.roleUses().getFirst(), each.outerVars()), _ -> new ArrayList<>())
+          .add(each);
+      first.putIfAbsent(repetition(each), each);
+    }
+    UnaryOperator<TaskInstance> toFirst = each -> first.getOrDefault(repetition(each), each);
+    byOutermost.values().forEach(group -> move(group, toFirst));
+
     Map<List<Object>, TaskInstance> last = new HashMap<>();
-    Map<List<Object>, List<TaskInstance>> byUse = new LinkedHashMap<>();
-    Set<String> setByHandlers = new HashSet<>();
-    for (TaskInstance handler : handlers) {
-      setByHandlers.addAll(handler.potential().variables());
-      if (!handler.roleUses().isEmpty() && handler.isIncludedOn(host.vars()).orElse(false)) {
-        last.put(definition(handler), handler);
-        byUse.computeIfAbsent(handler.use(), _ -> new ArrayList<>()).add(handler);
+    handlers.stream()
+        .filter(each -> host.handlers().isNotified(each) || toFirst.apply(each).equals(each))
+        .forEach(each -> last.put(definition(each), each));
+    byOutermost
+        .values()
+        .forEach(
+            group -> move(group.reversed(), each -> last.getOrDefault(definition(each), each)));
+  }
+
+  /** Moves the notifications of a role's handlers, up to the first one that must stay. */
+  private void move(List<TaskInstance> group, UnaryOperator<TaskInstance> target) {
+    for (TaskInstance handler : group.stream().filter(host.handlers()::isNotified).toList()) {
+      TaskInstance other = target.apply(handler);
+      // The other one would notify the handlers of its own use.
+      List<TaskInstance> affected = handler.task().notifies().isEmpty() ? List.of(handler) : group;
+      if (fixed.contains(handler)
+          || handler.use().equals(other.use())
+          || !affected.stream().allMatch(each -> doTheSame(each, target.apply(each)))) {
+        return;
       }
+      host.handlers().transfer(handler, other);
+      fixed.add(other);
     }
-    Moment moment = Moment.NOW.withNotYetSet(setByHandlers::contains);
-    for (List<TaskInstance> ofUse : byUse.values()) {
-      List<TaskInstance> notified = ofUse.stream().filter(host.handlers()::isNotified).toList();
-      boolean isChain = notified.stream().anyMatch(each -> !each.task().notifies().isEmpty());
-      if ((isChain ? ofUse : notified)
-          .stream()
-              .allMatch(
-                  each ->
-                      canReplace(each, last.getOrDefault(definition(each), each), host, moment))) {
-        notified.forEach(
-            each -> host.handlers().transfer(each, last.getOrDefault(definition(each), each)));
-      }
-    }
+  }
+
+  /** Returns what is equal for a handler in uses without other parameters or conditions. */
+  private static List<Object> repetition(TaskInstance handler) {
+    Value.Entries params = handler.task().location().role().orElseThrow().params();
+    return List.of(
+        definition(handler),
+        handler.roleUses().getLast().when(),
+        params,
+        params.map().isEmpty() ? Map.of() : handler.outerVars());
   }
 
   /** As in Ansible, separate includes each run their own handlers. */
@@ -63,30 +113,27 @@ final class EqualHandlers {
             .toList());
   }
 
-  private static boolean canReplace(
-      TaskInstance handler, TaskInstance later, HandlerHost host, Moment moment) {
-    return !handler.use().equals(later.use())
-        && calls(handler, host, moment)
-            .filter(own -> Optional.of(own).equals(calls(later, host, moment)))
-            .isPresent();
+  private boolean doTheSame(TaskInstance one, TaskInstance other) {
+    return one.equals(other)
+        || (calls.computeIfAbsent(one, this::prepare).isPresent()
+            && calls.computeIfAbsent(other, this::prepare).equals(calls.get(one)));
   }
 
   /** Returns what a handler would do; empty if only its turn shows that. */
-  private static Optional<List<Object>> calls(
-      TaskInstance handler, HandlerHost host, Moment moment) {
+  private Optional<List<Object>> prepare(TaskInstance handler) {
     if (handler.task().include().isPresent()
         || handler.task().notifies().stream()
             .anyMatch(name -> name instanceof Value.Text text && text.template())) {
       return Optional.empty();
     }
-    List<Object> calls = new ArrayList<>();
+    List<Object> declarations = new ArrayList<>();
     for (PreparedTask.Item item : host.prepared().duringRun(handler, moment).items()) {
       if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-        calls.add(call.declaration());
+        declarations.add(call.declaration());
       } else if (!(item instanceof PreparedTask.Item.Skipped)) {
         return Optional.empty();
       }
     }
-    return Optional.of(calls);
+    return Optional.of(declarations);
   }
 }

@@ -127,14 +127,18 @@ final class HandlerRecovery {
    * @param isComplete whether includes have added all their handlers
    */
   List<TaskInstance> find(String marker, HandlerHost host, boolean allUses, boolean isComplete) {
+    boolean hasUse = HandlerMarkers.hasUse(marker);
     if (lacksName(marker)) {
-      return handlers.stream()
-          .filter(
-              handler ->
-                  owners.hasActionOf(marker, handler, host.vars())
-                      && owners.isOfPlay(marker, handler))
-          .limit(1)
-          .toList();
+      List<TaskInstance> renamed =
+          handlers.stream()
+              .filter(
+                  handler ->
+                      owners.hasActionOf(marker, handler, host.vars())
+                          && owners.isOfPlay(marker, handler))
+              // A later include may still bring the name.
+              .filter(_ -> isComplete || !hasUse)
+              .toList();
+      return ofUse(marker, renamed, host, isComplete).stream().limit(1).toList();
     }
     String name = HandlerMarkers.name(marker);
     List<TaskInstance> alike =
@@ -154,7 +158,12 @@ final class HandlerRecovery {
                         && named.isEmpty()
                         && handler.task().name() instanceof Value.Text text
                         && text.template())
-                    || !isShadowed(handler, possible, host))
+                    || !isShadowed(
+                        handler,
+                        possible.stream()
+                            .filter(each -> !hasUse || each.use().equals(handler.use()))
+                            .toList(),
+                        host))
         .toList();
   }
 
@@ -172,7 +181,12 @@ final class HandlerRecovery {
     if (!sameAction.isEmpty() || !sameUse.isEmpty()) {
       return sameAction.isEmpty() ? sameUse : sameAction;
     }
-    boolean isOnlyUse = isComplete && alike.stream().map(TaskInstance::use).distinct().count() == 1;
+    // Not the item or entry that is left of several, which serves another application.
+    boolean isOnlyUse =
+        isComplete
+            && alike.stream().map(TaskInstance::use).distinct().count() == 1
+            && alike.getFirst().outerVars().isEmpty()
+            && MarkerOwners.mayHaveOtherUses(alike.getFirst());
     return isOnlyUse || !HandlerMarkers.hasUse(marker) ? alike : List.of();
   }
 

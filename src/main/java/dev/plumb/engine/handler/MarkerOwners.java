@@ -78,7 +78,7 @@ public final class MarkerOwners {
         mayHaveOtherUses(handler) ? MarkerPlace.digest(handler.use()) : "");
   }
 
-  private static boolean mayHaveOtherUses(TaskInstance handler) {
+  static boolean mayHaveOtherUses(TaskInstance handler) {
     Play play = handler.play();
     return !handler.roleUses().isEmpty()
         && (handler.isAddedDuringRun()
@@ -137,10 +137,10 @@ public final class MarkerOwners {
   }
 
   /** Returns the plays that may have a handler. Those with includes have more than they show. */
-  private List<Play> playsWith(TaskInstance handler) {
+  private List<Play> playsWith(TaskInstance handler, boolean mayBeIncluded) {
     List<Play> named =
         playsByHandler().getOrDefault(HandlerMarkers.name(handler.task()), List.of());
-    return handler.play().handlers().contains(handler.task())
+    return !mayBeIncluded && handler.play().handlers().contains(handler.task())
         ? named
         : Stream.concat(named.stream(), playsByHandler().getOrDefault("", List.of()).stream())
             .toList();
@@ -150,7 +150,7 @@ public final class MarkerOwners {
   boolean isAmbiguous(TaskInstance handler) {
     return checkout.isPresent()
         && ((handler.task().name() instanceof Value.Text name && name.template())
-            || playsWith(handler).size() > 1
+            || playsWith(handler, false).size() > 1
             || mayHaveOtherUses(handler));
   }
 
@@ -158,7 +158,9 @@ public final class MarkerOwners {
   boolean isOfPlay(String marker, TaskInstance handler) {
     return checkout.isEmpty()
         || MarkerPlace.of(marker)
-            .map(place -> isMostLike(place, handler.play(), playsWith(handler)))
+            .map(
+                place ->
+                    isMostLike(place, handler.play(), playsWith(handler, !place.use().isEmpty())))
             .orElse(true);
   }
 

@@ -8,6 +8,7 @@ import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.WhenCondition;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -62,17 +63,25 @@ final class NotifiedHandlers {
                             || each.isCalled(name, nameOf.apply(each)))
                 .toList());
     List<TaskInstance> found = select(name, matching, nameOf);
-    if (cause.isEmpty() || found.size() == matching.size()) {
+    if (cause.isEmpty() || matching.size() == 1) {
       return found;
     }
+    List<TaskInstance> ofItem = found.stream().filter(each -> each.hasItemOf(cause.get())).toList();
+    List<TaskInstance> passedOver = new ArrayList<>(matching);
+    passedOver.removeAll(new HashSet<>(found));
     return found.stream()
+        // In a loop, a role listens only to its own item.
+        .filter(
+            each ->
+                ofItem.contains(each)
+                    || ofItem.stream().noneMatch(own -> own.task().isWrittenAt(each.task())))
         .map(
             handler -> {
               TaskInstance own =
                   ofOwnUse(
                       ofOwnItem(handler, cause.get(), name, matching, nameOf),
                       cause.get(),
-                      matching);
+                      passedOver);
               // Listeners that all run do not replace each other.
               return found.contains(own) ? handler : own;
             })

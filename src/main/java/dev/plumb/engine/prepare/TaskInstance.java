@@ -8,6 +8,7 @@ import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.EarlyRead;
 import dev.plumb.project.playbook.Include;
+import dev.plumb.project.playbook.Loop;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.RoleUse;
@@ -277,7 +278,10 @@ public final class TaskInstance {
 
   /** Returns whether a handler may use an item. Otherwise one handler serves all items. */
   private static boolean mayUse(Task handler, Set<String> loopVars) {
-    List<Value> written = new ArrayList<>(List.of(handler.name(), handler.args()));
+    List<Value> written =
+        new ArrayList<>(List.of(handler.name(), handler.args(), handler.inherited().vars()));
+    written.addAll(handler.inherited().environment());
+    handler.loop().map(Loop::over).ifPresent(written::add);
     roleUses(handler).forEach(use -> written.add(use.variables()));
     handler
         .location()
@@ -307,6 +311,10 @@ public final class TaskInstance {
   /** Returns what the handlers of one use of a role have in common. */
   public List<Object> use() {
     return List.of(roleUses(), outerVars);
+  }
+
+  public Map<String, Value> outerVars() {
+    return outerVars;
   }
 
   /** Returns how many uses of roles are around both tasks. */
