@@ -6,9 +6,9 @@
 readonly kept_packages=(curl gpg iptables libsasl2-modules logrotate openssh-client openssl python3 rsync socat)
 
 # What else stays: the records of dpkg, apt and ucf; backups by the tools for users; directories that containerd and npm make for
-# others to use; docker's data directory, which the lab mounts, with the mode that docker gave it; what any apply records.
+# others to use; docker's data directory, which the lab mounts, with the mode that docker gave it; plumb's own empty directories and list.
 stays='var/lib/(dpkg|apt|ucf)/|etc/(group|gshadow|passwd|shadow|subuid|subgid)-|etc/cni|usr/local/lib/node_modules d|var/lib/docker d'
-readonly stays+='|var/lib/plumb(/daemons|/jobs)? d|var/lib/plumb/(applied|managed|temporary)( |$)'
+readonly stays+='|var/lib/plumb(/daemons|/jobs|/unfinished)? d|var/lib/plumb/temporary( |$)'
 
 teardown() {
   "$plumb" apply playbooks/teardown.yml -i "$inventory" -e teardown_notebooks=true "$@" >"$dir/out" 2>&1
@@ -19,9 +19,15 @@ teardown() {
 looks_new() {
   check "the packages that stay are installed" "$plumb" run all -i "$inventory" -m apt \
     -a "name=$(IFS=, && echo "${kept_packages[*]}") update_cache=true install_recommends=false"
+  forget_applies
   each_host manifest before
   run check "$@" --report "json=$dir/before" >"$dir/out"
   check "a check of new hosts ends with status 2" same "$status" 2
+}
+
+# The record of what was applied stays. With it, a check labels changes, and predicts some that are unknown on a new host.
+forget_applies() {
+  each_host on rm -f /var/lib/plumb/{applied,managed}
 }
 
 only_backups_stay() {
@@ -34,6 +40,7 @@ only_backups_stay() {
 }
 
 is_gone() {
+  forget_applies
   check "a check reports what it reported of new hosts" same_report "$@"
   each_host manifest after
   check "and nothing is left but what is known to stay" each_host same_manifest
@@ -46,13 +53,13 @@ same_report() {
   python3 - "$dir/before" "$dir/after" <<'PYTHON'
 import json, sys
 
-# Without the origin of a change, which comes from the record of earlier applies.
-def changes(task):
-    return [(change["property"], change["before"], change["after"]) for change in task["changes"]]
-
 def tasks(name):
-    return {(task["play"], task["task"], task["host"], str(task["item"]), task["at"]): (task["status"], changes(task))
-            for task in json.load(open(name))["tasks"]}
+    found = {}
+    for task in json.load(open(name))["tasks"]:
+        # A playbook can be imported more than once.
+        results = found.setdefault((task["play"], task["task"], task["host"], str(task["item"]), task["at"]), [])
+        results.append((task["status"], task["changes"]))
+    return found
 
 before, after = (tasks(name) for name in sys.argv[1:])
 for task in sorted(set(before) | set(after)):

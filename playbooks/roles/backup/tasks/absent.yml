@@ -11,3 +11,7 @@
     - name: remove the units of the backups
       file: {path: "${item}", state: absent}
       loop: ["${backup_unit_file}", "${backup_timer_file}"]
+
+    # With it, the timer of a later cluster would catch up at once, before there is anything to back up.
+    - name: remove the time of the timer's last run
+      file: {path: /var/lib/systemd/timers/stamp-plumb-backup.timer, state: absent}
