@@ -49,7 +49,7 @@ class Project:
                 raise BadList(f"{checkouts / self.slug} must be a clone of {self.name} with the commit {self.commit}: {archive.stderr.decode().strip()}")
             target.mkdir(parents=True)
             subprocess.run(["tar", "-x", "--no-same-permissions", "-C", target], input=archive.stdout, check=True)
-        used = {word for file in texts(target) if file.suffix in (".yml", ".yaml") for word in self._adapt(file)}
+        used = {word for file in texts(target) for word in self._adapt(file)}
         # A misspelled name would let a task run that must not run on the lab.
         if unused := {*self.without, *self.replace} - used:
             raise BadList(f"{self.name} has nothing that matches {sorted(unused)}. Correct `without` or `replace`.")
@@ -59,7 +59,7 @@ class Project:
     def _adapt(self, file: Path) -> set[str]:
         text = file.read_text()
         try:
-            root = yaml.compose(text)
+            root = yaml.compose(text) if file.suffix in (".yml", ".yaml") else None
         except yaml.YAMLError:
             root = None  # A template or a manifest, but no playbook.
         if used := _remove(root, set(self.without)):

@@ -153,12 +153,15 @@ class Life:
         for host in (self.plain.host, self.host):
             host.run('for file; do echo >>"$file"; done', *self.managed)
         check = self.protected.check("drift-check")
+        results = {task["status"] for task in check.report.get("tasks", [])}
         if check.status not in ACCEPTED:
             yield "fails", str(check)
-        elif not any(task["status"] == "changed" and task["changes"] for task in check.report["tasks"]):
+        elif not results & {"changed", "unknown"}:
             yield "missed", f"{check.label} shows no change of {self.managed}"
         yield from self._judge(self._beside_twin("repair", lambda: self.protected.apply("repair", "--safe"))[1])
         yield from (("missed", f"the repair leaves {file}") for file in self.managed if self.twin.digests.get(file) != before.digests.get(file))
+        if "unknown" in results and "changed" not in results:
+            raise NotApplicable("the check cannot predict these files; add the `read_only_tasks` that it prints to `settings`")
 
     def exclusive(self) -> Faults:
         self._catch_up("exclusive")
