@@ -72,8 +72,10 @@ leading_master() {
   on node0 "curl -s -o /dev/null -w '%{redirect_url}' http://$(address_of node0):5050/redirect" | grep -oE 'node[0-9]'
 }
 
+# A running scheduler would replace it before the check asks for the page.
 notebook_is_killed() {
-  on "$(notebook_host)" 'docker kill $(docker ps -q --filter volume=/run/secrets/jupyter-token)'
+  on node0 systemctl stop mesos-scheduler &&
+    on "$(notebook_host)" 'docker kill $(docker ps -q --filter volume=/run/secrets/jupyter-token)'
 }
 
 # Docker does not remove a network while a container uses it.
