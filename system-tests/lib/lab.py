@@ -41,7 +41,6 @@ class Status(TypedDict):
     """A part of `lab status --json`. The state is up, partial or down."""
 
     state: str
-    directory: str
     inventory: str
     gateway: str
     hosts: list[Host]

@@ -20,18 +20,18 @@ def converge(recording: Recording, arguments: str) -> None:
 
 
 def tutorial(recording: Recording) -> None:
+    """Writes the page's files and runs its commands, in their order. A lab host replaces the hosts that it names."""
     page = (recording.release / "docs/tutorial.md").read_text()
-    for name, text in re.findall(r"```(?:yaml|ftl)\n# (\S+)\n(.*?)```\n", page, re.DOTALL):
-        recording.write(name, text)
-    directory = recording.status["directory"]
-    recording.write("inventory/hosts.yml", json.dumps({"web": {"hosts": {"web1": {
-        "ansible_host": recording.status["hosts"][0]["address"], "ansible_user": "deploy",
-        "ansible_ssh_private_key_file": f"{directory}/key", "ansible_ssh_known_hosts_file": f"{directory}/known_hosts"}}}}))
-    recording.write("plumb.yml", "inventory: inventory/hosts.yml\n")
-    for line in re.findall(r"^(?:\$ |    (?=plumb ))([^#\n]*)", page, re.MULTILINE):
-        if line.startswith("plumb test "):
+    inventory = json.dumps({"web": {"hosts": {"web1": LAB.variables("node0") | {"ansible_user": "deploy"}}}})
+    # The role of `init` writes below ~, which is the account's real home directory whatever HOME is.
+    recording.write("inventory/host_vars/localhost.yml", json.dumps({"hello_directory": str(recording.home / "plumb-hello")}))
+    file, command = r"```(?:yaml|ftl)\n# (\S+)\n(.*?)```\n", r"^(?:\$ |    (?=plumb ))([^#\n]*)"
+    for name, text, line in re.findall(f"{file}|{command}", page, re.DOTALL | re.MULTILINE):
+        if name:
+            recording.write(name, inventory if name == "inventory/hosts.yml" else text)
+        elif line.startswith("plumb test "):
             # It would make a lab of its own.
-            recording.run("test site/roles/hello -i LAB --limit node1")
+            recording.run(f"{line.removeprefix('plumb ')} -i LAB --limit node1")
         elif line.startswith("plumb "):
             recording.run(line.removeprefix("plumb "), works="typo" not in line)
         else:
