@@ -607,6 +607,7 @@
               <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-J-XX:+UseParallelGC</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-Xms2g</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("long")
 @Timeout(300)
 class ReplicasTest {
   @TempDir private Path folder;

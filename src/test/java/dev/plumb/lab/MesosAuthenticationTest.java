@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scheduler with masters that require credentials. */
 @Tag("process")
+@Tag("long")
 class MesosAuthenticationTest {
 
   private static final String CREDENTIAL = "{\"principal\": \"plumb\", \"secret\": \"right\"}";

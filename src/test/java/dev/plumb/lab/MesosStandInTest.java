@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The stand-ins for Mesos against what is known of the real ones; docker is a script here. */
 @Tag("process")
+@Tag("long")
 class MesosStandInTest {
 
   @TempDir private Path folder;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 @Tag("process")
+@Tag("long")
 class FleetTest {
 
   private static final String PLAYBOOK =

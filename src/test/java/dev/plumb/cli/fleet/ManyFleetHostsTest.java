@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code -Dplumb.hosts=10000} simulates more hosts. */
 @Tag("process")
+@Tag("long")
 class ManyFleetHostsTest {
 
   private static final int HOSTS = Integer.getInteger("plumb.hosts", 1000);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
 @Tag("process")
+@Tag("long")
 class RelayedRunTest {
 
   private static final String RELAYED =

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("process")
+@Tag("long")
 class TrainingRunTest {
 
   /** A failure of it is seen by nobody but as slow starts. */
