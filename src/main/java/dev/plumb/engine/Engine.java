@@ -117,8 +117,14 @@ public final class Engine implements RunExecutor {
       if (options.records().safe()) {
         RunHooks recording = RunHooks.NONE.recording(hooks.checkout().get());
         run.beginWith(
-            sink ->
-                newRun(playbooks, inventory, options.validating(), recording, sink).run(List.of()));
+            sink -> {
+              EngineRun check = newRun(playbooks, inventory, options.validating(), recording, sink);
+              run.shared()
+                  .tasks()
+                  .validations()
+                  .continueAfter(check.shared().tasks().validations());
+              check.run(List.of());
+            });
         run.endWith(
             sink ->
                 newRun(playbooks, inventory, options.verifying(), RunHooks.NONE, sink)

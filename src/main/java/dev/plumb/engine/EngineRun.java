@@ -165,10 +165,20 @@ public final class EngineRun {
           Stream.concat(found.stream(), targets.warnings().stream())
               .forEach(context.events()::warn);
           boolean isComplete = passesPreflight() && runPlaysOrEnd(follower);
-          if (!context.services().isEmpty()) {
+          List<HostRun> failed =
+              new ArrayList<>(
+                  context
+                      .validations()
+                      .runDue(
+                          context,
+                          shared.hosts().all().stream()
+                              .filter(host -> !hasStopped(host.name()))
+                              .toList()));
+          if (!context.services().isEmpty() || !failed.isEmpty()) {
             // It may put the files of sshd back, and start it again.
             confirmLogins();
-            follower.afterServices(plays, outages.atEnd(plays.getLast().target().play()));
+            failed.addAll(outages.atEnd(plays.getLast().target().play()));
+            follower.afterServices(plays, failed);
           }
           if (lastCheck.isPresent() && !plays.isEmpty()) {
             PostponedTasks.verify(lastCheck.get(), shared, plays.getLast().target().play());

@@ -72,7 +72,6 @@ final class Preflight implements EventSink {
                       result.place().withoutText(),
                       "The check before the apply has failed at this task on %s, so the files of later tasks are not validated."
                           .formatted(result.host()))));
-      case Event.Validated _ -> notes.add(event);
       default -> {}
     }
   }

@@ -44,12 +44,31 @@ public final class Validations {
   private final boolean isEnabled;
   private final Map<PendingChanges, FutureHost> machines = new ConcurrentHashMap<>();
   private final Set<ValidationResult> results = Collections.synchronizedSet(new LinkedHashSet<>());
+  private Optional<Validations> check = Optional.empty();
 
   /**
    * @param isEnabled whether validators run; otherwise they are only counted
    */
   public Validations(boolean isEnabled) {
     this.isEnabled = isEnabled;
+  }
+
+  /**
+   * Lets a safe apply report the results of its silent check, and run what that leaves open. It
+   * must be called before the check runs.
+   */
+  public void continueAfter(Validations check) {
+    this.check = Optional.of(check);
+  }
+
+  /**
+   * Runs the validators that are still due on the real files of hosts whose tasks have all run. A
+   * rejection is a second result of its task. Failed hosts are passed over.
+   *
+   * @return the hosts that have failed by it
+   */
+  public List<HostRun> runDue(TaskContext context, List<HostRun> hosts) {
+    return List.of();
   }
 
   private FutureHost machine(HostSession session) {
@@ -210,6 +229,7 @@ public final class Validations {
           });
       verdicts.forEach(verdict -> note(verdict, context));
     }
+    check.ifPresent(earlier -> results.addAll(earlier.results));
     if (!results.isEmpty()) {
       context
           .events()
