@@ -38,6 +38,7 @@ class ArchitectureTest {
   private static final String[] BELOW_THE_ENGINE = {
     "dev.plumb.diagnostic..",
     "dev.plumb.value..",
+    "dev.plumb.shell..",
     "dev.plumb.remote..",
     "dev.plumb.state..",
     "dev.plumb.change..",
@@ -71,6 +72,7 @@ class ArchitectureTest {
       List.of(
           row("diagnostic", "Problems as values: severity, summary, detail, place"),
           row("language.dialect", "The named differences of Ansible content", "diagnostic"),
+          row("shell", "The simple commands of a command line; not published"),
           row("openssl", "The system's OpenSSL, for large data"),
           row(
               "value",
@@ -145,6 +147,7 @@ class ArchitectureTest {
           row(
               "module.outage",
               "Lists of units and containers, and which are down; not published",
+              "shell",
               "module",
               "remote"),
           row(
@@ -322,6 +325,7 @@ class ArchitectureTest {
           row(
               "engine.predict",
               "What earlier tasks of a check would change, by their footprints",
+              "shell",
               "module.internal",
               "engine.prepare",
               "project.playbook",
@@ -382,6 +386,7 @@ class ArchitectureTest {
           row(
               "engine.login",
               "Protection against changes that lock plumb out",
+              "shell",
               "module.internal",
               "remote.ssh",
               "module",

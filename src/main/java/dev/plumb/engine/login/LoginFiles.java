@@ -6,12 +6,14 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
+import dev.plumb.shell.SimpleCommand;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a login depends on: the settings of sshd, sudo and PAM, and the keys, shell, groups and
@@ -90,10 +92,18 @@ public final class LoginFiles {
   private static List<String> words(Step step) {
     return switch (step) {
       case Step.Write write -> List.of(write.path().value());
-      case Step.Run(Command command) -> command.words();
-      case Step.Pipe(Command command, _) -> command.words();
+      case Step.Run(Command command) -> texts(command);
+      case Step.Pipe(Command command, _) -> texts(command);
       default -> List.of();
     };
+  }
+
+  /** Returns the words as they are, and each command in them without its quotes. */
+  private static List<String> texts(Command command) {
+    return Stream.concat(
+            command.words().stream(),
+            SimpleCommand.in(command.words()).stream().map(each -> String.join(" ", each.words())))
+        .toList();
   }
 
   /** Returns the settings of a program that matter only to those who become root with it. */

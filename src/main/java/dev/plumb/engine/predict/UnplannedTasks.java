@@ -5,6 +5,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.shell.SimpleCommand;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -50,11 +51,7 @@ final class UnplannedTasks {
 
   /** Returns the paths and names in arguments or command lines. */
   static Stream<String> words(List<String> texts) {
-    return texts.stream()
-        .flatMap(
-            text -> Stream.concat(Stream.of(text), Stream.of(text.split("[^\\p{L}\\p{N}_./@+-]+"))))
-        .map(word -> word.replaceFirst("/$", ""))
-        .filter(word -> !word.isEmpty());
+    return SimpleCommand.names(texts);
   }
 
   /** Returns a task that names what another one depends on. */

@@ -4,7 +4,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.outage.ServiceStatus.Kind;
-import java.util.ArrayList;
+import dev.plumb.shell.SimpleCommand;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -52,14 +52,11 @@ public record ServiceOrder(Kind kind, boolean starts, Set<String> words, boolean
    *     plumb, whose arguments say what it does
    */
   public static List<ServiceOrder> of(List<String> words, boolean isOfUser) {
-    String text =
-        String.join(" ", words.stream().filter(word -> isOfUser || !word.contains("\n")).toList());
-
-    List<ServiceOrder> orders = new ArrayList<>();
-    for (String command : text.split("[\n;&|]+")) {
-      order(List.of(command.split("[\\s='\"]+"))).ifPresent(orders::add);
-    }
-    return orders;
+    return SimpleCommand.in(
+            words.stream().filter(word -> isOfUser || !word.contains("\n")).toList())
+        .stream()
+        .flatMap(command -> order(command.parts()).stream())
+        .toList();
   }
 
   private static Optional<ServiceOrder> order(List<String> words) {

@@ -15,6 +15,10 @@ class ProgramSettingsTest {
                 List.of("/bin/sh", "-c", "sudo fail2ban-client status nginx | grep -v a")))
         .containsExactly("fail2ban", "grep");
     assertThat(ProgramSettings.programs(List.of("nginx", "-v"))).isEmpty();
+    assertThat(ProgramSettings.programs(List.of("/bin/sh", "-c", "nginx -v; LANG=C sshd -T")))
+        .containsExactly("sshd");
+    assertThat(ProgramSettings.programs(List.of("sudo", "-u", "bind", "named-checkconf")))
+        .containsExactly("named");
   }
 
   @Test
