@@ -447,6 +447,7 @@ class ArchitectureTest {
               "engine.services",
               "The services of a host before and after an apply",
               "module.outage",
+              "module.internal",
               "engine.handler",
               "engine.session",
               "engine.prepare",

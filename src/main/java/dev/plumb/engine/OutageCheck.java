@@ -121,7 +121,8 @@ public final class OutageCheck {
       return;
     }
     ChangedMachine.Waits waits =
-        new ChangedMachine.Waits(context.executor()::pause, context.interruption()::isRequested);
+        new ChangedMachine.Waits(
+            context.executor()::pause, context.interruption()::isRequested, failsHosts);
     context
         .executor()
         .runUntilBlocked(

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.ManagesUnits;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Canonical;
@@ -87,7 +88,8 @@ record ServiceSpec(
             example = "eth0",
             aliases = "args")
         Optional<String> arguments,
-    @Canonical.Added Language language) {
+    @Canonical.Added Language language)
+    implements ManagesUnits {
 
   /**
    * A unit as a task names it.
@@ -180,5 +182,10 @@ record ServiceSpec(
 
   Optional<UnitName> unit() {
     return name.map(NamedUnit::unit);
+  }
+
+  @Override
+  public boolean isForUser() {
+    return scope == ManagerScope.USER;
   }
 }

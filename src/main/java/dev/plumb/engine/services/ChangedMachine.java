@@ -22,8 +22,10 @@ import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -36,8 +38,10 @@ import org.jspecify.annotations.Nullable;
 public final class ChangedMachine {
 
   /** Ends the looks at a host whose clock does not advance. */
-  private static final int MAX_LOOKS =
-      ServiceComparison.PATIENCE_SECONDS + ServiceComparison.STABLE_SECONDS + 5;
+  private static final int MAX_LOOKS = 90;
+
+  /** After so many looks, the pause between them grows by a second. */
+  private static final int LOOKS_PER_PACE = 15;
 
   private final HostName name;
   private final BooleanSupplier hasHiddenContent;
@@ -46,6 +50,10 @@ public final class ChangedMachine {
   private final List<ServiceOrder> orders = new ArrayList<>();
   private final Set<HostName> changers = new LinkedHashSet<>();
   private @Nullable ServiceList before;
+
+  /** The units of users before the first task that names one, by the user who has listed them. */
+  private final Map<RunAs, ServiceList> ofUsers = new LinkedHashMap<>();
+
   private boolean isListed;
   private boolean isUndone;
   private HostSession session;
@@ -55,7 +63,7 @@ public final class ChangedMachine {
   private int compared;
 
   /** The titles of the services that ran at the last comparison. */
-  private Set<String> running = Set.of();
+  private final Set<String> running = new HashSet<>();
 
   ChangedMachine(HostName name, HostSession session, BooleanSupplier hasHiddenContent) {
     this.name = name;
@@ -95,6 +103,19 @@ public final class ChangedMachine {
               before = first == null ? list : first.completedBy(list);
               as = user;
             });
+  }
+
+  /** Returns the step that lists the units of users, unless this user has done that. */
+  synchronized Optional<Step> listingOfUsers(RunAs user) {
+    return ofUsers.containsKey(user)
+        ? Optional.empty()
+        : Optional.of(new Step.Run(ServiceCommands.listOfUsers()));
+  }
+
+  synchronized void listedUsers(RunAs user, String output) {
+    ServiceList.parse(output)
+        .filter(ServiceList::isOfUsers)
+        .ifPresent(list -> ofUsers.put(user, list));
   }
 
   synchronized Optional<ServiceList> before() {
@@ -139,8 +160,12 @@ public final class ChangedMachine {
     return before != null && effects.size() > compared;
   }
 
-  /** What a comparison needs of the run. */
-  public record Waits(Consumer<Duration> pause, BooleanSupplier isInterrupted) {}
+  /**
+   * What a comparison needs of the run.
+   *
+   * @param isGuarded whether an outage fails the host, which is worth a longer wait
+   */
+  public record Waits(Consumer<Duration> pause, BooleanSupplier isInterrupted, boolean isGuarded) {}
 
   /**
    * The result of a comparison.
@@ -160,17 +185,24 @@ public final class ChangedMachine {
       return new Result(List.of(), Optional.empty());
     }
     compared = isLast ? effects.size() : compared;
+    running.clear();
     try {
-      return compare(first, isLast, waits);
+      List<Result> all = new ArrayList<>(List.of(compare(first, as, isLast, waits)));
+      ofUsers.forEach((user, list) -> all.add(compare(list, user, isLast, waits)));
+      // Root and a user can both have listed a unit.
+      Map<String, DownService> down = new LinkedHashMap<>();
+      all.forEach(each -> each.down().forEach(one -> down.putIfAbsent(one.title(), one)));
+      return new Result(
+          List.copyOf(down.values()),
+          all.stream().flatMap(each -> each.gap().stream()).findFirst());
     } catch (UnreachableException e) {
       return gap(e.reason().summary() + ".");
     }
   }
 
-  private Result compare(ServiceList first, boolean isLast, Waits waits) {
-
+  private Result compare(ServiceList first, RunAs as, boolean isLast, Waits waits) {
     Probe<Optional<ServiceList>> probe =
-        Probe.output(ServiceCommands.compare(first)).map(ServiceList::parse);
+        Probe.output(ServiceCommands.compare(first, orders)).map(ServiceList::parse);
     long firstLook = 0;
     for (int looks = 1; ; looks++) {
       Reading<Optional<ServiceList>> reading = session.queryNow(Cause.SERVICES, as, probe);
@@ -182,7 +214,8 @@ public final class ChangedMachine {
       ServiceList now = list.get();
       firstLook = looks == 1 ? now.time() : firstLook;
       List<Verdict> verdicts =
-          new ServiceComparison(first, now, orders, firstLook, isUndone).verdicts();
+          new ServiceComparison(first, now, orders, firstLook, isUndone, waits.isGuarded())
+              .verdicts();
       if (verdicts.stream().noneMatch(Verdict.Open.class::isInstance)
           || looks == MAX_LOOKS
           || waits.isInterrupted().getAsBoolean()) {
@@ -192,15 +225,26 @@ public final class ChangedMachine {
                     each -> each instanceof Verdict.Down found ? Stream.of(found) : Stream.of())
                 .filter(each -> isLast || each.ranBefore())
                 .toList();
-        running =
-            now.services().values().stream()
-                .filter(ServiceStatus::isUp)
-                .map(ServiceStatus::title)
-                .collect(Collectors.toSet());
-        return new Result(explained(down, first), unread(first, now));
+        now.services().values().stream()
+            .filter(ServiceStatus::isUp)
+            .forEach(service -> running.add(service.title()));
+        return new Result(
+            explained(down, first, as), unread(first, now).or(() -> unsettled(verdicts)));
       }
-      waits.pause().accept(Duration.ofSeconds(1));
+      waits.pause().accept(Duration.ofSeconds(1L + looks / LOOKS_PER_PACE));
     }
+  }
+
+  private Optional<Diagnostic> unsettled(List<Verdict> verdicts) {
+    String all =
+        verdicts.stream()
+            .flatMap(
+                each ->
+                    each instanceof Verdict.Unsettled(ServiceStatus service, String how)
+                        ? Stream.of(service.title() + " " + how + ".")
+                        : Stream.of())
+            .collect(Collectors.joining(" "));
+    return all.isEmpty() ? Optional.empty() : gap(all).gap();
   }
 
   /** An ordinary user may have no access to a manager at all, and then cannot stop its services. */
@@ -227,7 +271,7 @@ public final class ChangedMachine {
                     .formatted(name, why))));
   }
 
-  private List<DownService> explained(List<Verdict.Down> down, ServiceList first) {
+  private List<DownService> explained(List<Verdict.Down> down, ServiceList first, RunAs as) {
     if (down.isEmpty()) {
       return List.of();
     }
@@ -252,18 +296,29 @@ public final class ChangedMachine {
 
   /** Starts services after an undo, which restores only those that tasks name. */
   public synchronized void startAgain(List<DownService> services) {
-    List<Step> steps =
-        services.stream()
-            .map(DownService::service)
-            .map(ServiceCommands::start)
-            .distinct()
-            .<Step>map(Step.Run::new)
-            .toList();
+    Map<RunAs, Set<Step>> steps = new LinkedHashMap<>();
+    for (DownService each : services) {
+      steps
+          .computeIfAbsent(managerOf(each.service()), _ -> new LinkedHashSet<>())
+          .add(new Step.Run(ServiceCommands.start(each.service())));
+    }
     try {
-      List<Exec> _ = session.executeBookkeeping(Cause.SERVICES, as, steps);
+      steps.forEach(
+          (user, own) -> {
+            List<Exec> _ = session.executeBookkeeping(Cause.SERVICES, user, List.copyOf(own));
+          });
     } catch (UnreachableException _) {
       // The next comparison reports it.
     }
+  }
+
+  /** Returns the user who has listed a service. */
+  private RunAs managerOf(ServiceStatus service) {
+    return ofUsers.entrySet().stream()
+        .filter(each -> each.getValue().services().containsKey(service.title()))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(as);
   }
 
   /** Returns whether a service ran at the last comparison. */

@@ -3,6 +3,7 @@ package dev.plumb.engine.services;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Outage;
+import dev.plumb.module.outage.ServiceCommands;
 import dev.plumb.module.outage.ServiceComparison;
 import dev.plumb.module.outage.ServiceStatus;
 import dev.plumb.value.HostName;
@@ -78,7 +79,6 @@ public final class DownService {
    * @param maskWords hides their words too
    */
   public Outage outage(boolean fails, UnaryOperator<String> mask, UnaryOperator<String> maskWords) {
-    boolean isUnit = service().kind() == ServiceStatus.Kind.UNIT;
     String detail =
         "%s on %s %s, and %s.%s%s"
             .formatted(
@@ -102,12 +102,16 @@ public final class DownService {
         mask.apply(title()),
         verdict.wasBroken() ? Outage.State.ALREADY_DOWN : Outage.State.DOWN,
         fails ? problem : problem.asWarning(),
-        mask.apply((isUnit ? "systemctl restart " : "docker start ") + quoted(service().name())));
+        mask.apply(
+            Redaction.withoutControls(
+                ServiceCommands.advice(service()).stream()
+                    .map(DownService::quoted)
+                    .collect(Collectors.joining(" ")))));
   }
 
-  /** The name of a unit can have backslashes. */
-  private static String quoted(String name) {
-    return name.matches("[\\w@:.-]+") ? name : "'" + name + "'";
+  /** The name of a unit can have backslashes, and a path anything. */
+  private static String quoted(String word) {
+    return word.matches("[\\w@:./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   private String tasks(UnaryOperator<String> mask) {

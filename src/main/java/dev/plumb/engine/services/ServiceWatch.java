@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Lists the services of each machine in the request of its first change, and notes what the tasks
@@ -71,33 +72,45 @@ public final class ServiceWatch {
         call.instance().task().neverChanges() && batch.group().changes().isEmpty()
             ? Optional.empty()
             : machine.listing(call.runAs());
-    StepResults results = send.apply(new Batch.Frame(listing.stream().toList(), List.of()));
-    for (Exec ended : listing.map(results.ofFrame()::get).orElse(List.of())) {
-      if (ended instanceof Exec.Exited exited) {
-        machine.listed(call.runAs(), exited.out());
-      }
-    }
+    List<TaskEffect> effects = effects(host, batch, notified);
+    Optional<Step> ofUsers =
+        effects.stream().anyMatch(TaskEffect::namesUserUnit)
+            ? machine.listingOfUsers(call.runAs())
+            : Optional.empty();
+    StepResults results =
+        send.apply(
+            new Batch.Frame(Stream.concat(listing.stream(), ofUsers.stream()).toList(), List.of()));
+    output(listing, results).forEach(output -> machine.listed(call.runAs(), output));
+    output(ofUsers, results).forEach(output -> machine.listedUsers(call.runAs(), output));
     if (call.instance().task().has(ModuleTrait.STOPS_HOST)
         && batch.steps().own().stream().noneMatch(Step.Reconnect.class::isInstance)) {
       machine.forget();
     }
     if (machine.hasServices()) {
       byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(machine);
-      machine.add(TaskEffect.of(host, call, batch.steps().own(), notified), session);
-      batch
-          .group()
-          .changes()
-          .forEach(
-              early ->
-                  machine.add(
-                      TaskEffect.of(
-                          host,
-                          early.call(),
-                          early.steps().own(),
-                          HandlerMarkers.names(early.steps())),
-                      session));
+      effects.forEach(effect -> machine.add(effect, session));
     }
     return results;
+  }
+
+  private static List<TaskEffect> effects(HostName host, Batch batch, List<String> notified) {
+    return Stream.concat(
+            Stream.of(TaskEffect.of(host, batch.call(), batch.steps().own(), notified)),
+            batch.group().changes().stream()
+                .map(
+                    early ->
+                        TaskEffect.of(
+                            host,
+                            early.call(),
+                            early.steps().own(),
+                            HandlerMarkers.names(early.steps()))))
+        .toList();
+  }
+
+  private static Stream<String> output(Optional<Step> step, StepResults results) {
+    return step.map(results.ofFrame()::get).orElse(List.of()).stream()
+        .flatMap(
+            ended -> ended instanceof Exec.Exited exited ? Stream.of(exited.out()) : Stream.of());
   }
 
   /** Notes the services that a call has found stopped, as it declares, also without a step. */
@@ -107,7 +120,9 @@ public final class ServiceWatch {
     }
     ChangedMachine machine = machines.get(session.pendingChanges());
     if (machine != null && machine.hasServices()) {
-      ServiceOrder.declaredStops(call.footprint()).forEach(machine::add);
+      boolean isOfUser = TaskEffect.hasUserScope(call);
+      ServiceOrder.declaredStops(call.footprint())
+          .forEach(order -> machine.add(isOfUser ? TaskEffect.forUser(order) : order));
     }
   }
 

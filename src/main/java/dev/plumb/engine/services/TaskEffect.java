@@ -5,6 +5,8 @@ import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.ManagesUnits;
+import dev.plumb.module.outage.ServiceCommands;
 import dev.plumb.module.outage.ServiceOrder;
 import dev.plumb.module.outage.ServiceStatus;
 import dev.plumb.project.playbook.Task;
@@ -41,7 +43,10 @@ record TaskEffect(
     List<ServiceOrder> orders = new ArrayList<>();
     for (Step step : steps) {
       if (step instanceof Step.Run(Command command)) {
-        orders.addAll(ServiceOrder.of(command.words(), task.has(ModuleTrait.TAKES_COMMAND_LINE)));
+        boolean isCommandLine = task.has(ModuleTrait.TAKES_COMMAND_LINE);
+        for (ServiceOrder order : ServiceOrder.of(command.words(), isCommandLine)) {
+          orders.add(hasUserScope(call) ? forUser(order) : order);
+        }
       }
     }
     Footprint footprint = call.footprint();
@@ -58,6 +63,21 @@ record TaskEffect(
         notified,
         orders,
         mentioned);
+  }
+
+  /** Returns whether a call of a module is for the units of its user. */
+  static boolean hasUserScope(ModuleCall<?, ?> call) {
+    return call.spec() instanceof ManagesUnits spec && spec.isForUser();
+  }
+
+  static ServiceOrder forUser(ServiceOrder order) {
+    Set<String> words = new HashSet<>(order.words());
+    words.add(ServiceCommands.USER_OPTION);
+    return new ServiceOrder(order.kind(), order.starts(), words, order.isVerified());
+  }
+
+  boolean namesUserUnit() {
+    return orders.stream().anyMatch(ServiceCommands::isForUser);
   }
 
   /** Returns whether it names a service, or a path or a package that is called like it. */

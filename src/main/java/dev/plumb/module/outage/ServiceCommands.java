@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** The commands that list the services of a host, read a log, and start one. None of them fails. */
 public final class ServiceCommands {
@@ -17,6 +18,10 @@ public final class ServiceCommands {
   /** The limit for that on a busy host, where the time without a processor does not count. */
   private static final int MOST_SECONDS = 30;
 
+  /** The option of systemctl for a user's manager. */
+  public static final String USER_OPTION = "--user";
+
+  private static final Map<String, String> OF_USERS = Map.of("PLUMB_USERS", "yes");
   private static final int LOG_LINES = 12;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -36,29 +41,69 @@ public final class ServiceCommands {
     return LIST.command().withTimeout(TIMEOUT);
   }
 
+  /** Returns the command that lists the units of the user who runs it; for root, of all users. */
+  public static Command listOfUsers() {
+    return list().withEnvironment(OF_USERS);
+  }
+
+  /** Returns whether an order is for a user's manager. */
+  public static boolean isForUser(ServiceOrder order) {
+    return order.kind() == Kind.UNIT && order.words().contains(USER_OPTION);
+  }
+
   /**
    * Returns the command that lists again, once the services that were started since are old enough.
    */
-  public static Command compare(ServiceList first) {
+  public static Command compare(ServiceList first, List<ServiceOrder> orders) {
     List<String> containers = new ArrayList<>();
     List<String> units = new ArrayList<>();
     for (ServiceStatus service : first.services().values()) {
-      if (service.state() == ServiceStatus.State.RUNNING) {
+      // A unit without a process can fail to reload too.
+      if (service.state() == ServiceStatus.State.RUNNING
+          || (service.state() == ServiceStatus.State.ACTIVE
+              && orders.stream().anyMatch(order -> order.starts() && order.names(service)))) {
         (service.kind() == Kind.UNIT ? units : containers).add(service.name());
       }
     }
     units.addAll(0, List.of(Long.toString(first.time()), String.join("\n", containers)));
-    return COMPARE.command(units.toArray(String[]::new)).withTimeout(TIMEOUT).unshared();
+    return COMPARE
+        .command(units.toArray(String[]::new))
+        .withEnvironment(first.isOfUsers() ? OF_USERS : Map.of())
+        .withTimeout(TIMEOUT)
+        .unshared();
   }
 
   /** Returns the command that prints the end of what a service has logged since a list. */
   public static Command log(ServiceStatus service, ServiceList since) {
-    return LOG.command(kind(service), service.name(), Long.toString(since.time()))
+    return LOG.command(kind(service), service.name(), service.user(), Long.toString(since.time()))
         .withTimeout(TIMEOUT);
   }
 
   public static Command start(ServiceStatus service) {
-    return START.command(kind(service), service.name()).withTimeout(TIMEOUT);
+    return START
+        .command(kind(service), service.name(), service.user(), remedy(service))
+        .withTimeout(TIMEOUT);
+  }
+
+  /** Returns the command with which a person brings a service back, once the cause is removed. */
+  public static List<String> advice(ServiceStatus service) {
+    if (service.kind() == Kind.CONTAINER) {
+      if (remedy(service).equals("reload")) {
+        return List.of("docker", "kill", "--signal", "HUP", service.name());
+      }
+      return service.composeUp().isEmpty()
+          ? List.of("docker", "restart", service.name())
+          : service.composeUp();
+    }
+    return service.user().isEmpty()
+        ? List.of("systemctl", remedy(service), service.name())
+        : List.of(
+            "systemctl", USER_OPTION, "-M", service.user() + "@", remedy(service), service.name());
+  }
+
+  /** A restart would end a daemon that still serves with its former configuration. */
+  private static String remedy(ServiceStatus service) {
+    return service.isUp() && !service.rejection().isEmpty() ? "reload" : "restart";
   }
 
   private static String kind(ServiceStatus service) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides from two lists which services an apply has left down.
@@ -17,19 +18,30 @@ import java.util.TreeMap;
  * @param orders what the tasks have asked of services, in their order
  * @param firstLook the time of the first list after the changes
  * @param isUndone whether the run was taken back, so that its stops are no longer meant
+ * @param isGuarded whether an outage fails the host, which is worth a longer wait
  */
 public record ServiceComparison(
     ServiceList before,
     ServiceList now,
     List<ServiceOrder> orders,
     long firstLook,
-    boolean isUndone) {
+    boolean isUndone,
+    boolean isGuarded) {
 
   /** A service may die this long after the first look, as while its database starts. */
   public static final int PATIENCE_SECONDS = 10;
 
   /** A service that was restarted automatically has recovered once it has run this long. */
   public static final int STABLE_SECONDS = 15;
+
+  /** How long a guarded run waits for a health check that has not run since the changes. */
+  private static final int CHECK_SECONDS = 65;
+
+  /** How long it waits for a unit that is starting, or a container whose check fails. */
+  private static final int VERDICT_SECONDS = 240;
+
+  /** How long a daemon gets to answer the signal for a reload. */
+  private static final int RELOAD_SECONDS = 2;
 
   /** How a service has fared. */
   public sealed interface Verdict {
@@ -40,9 +52,12 @@ public record ServiceComparison(
     /** A later list will show. */
     record Open() implements Verdict {}
 
+    /** The time is up, and it neither works nor has failed. */
+    record Unsettled(ServiceStatus service, String how) implements Verdict {}
+
     /**
      * @param how completes "the service ..."
-     * @param ranBefore false for one that the run has started
+     * @param ranBefore whether it worked before the run
      */
     record Down(ServiceStatus service, String how, boolean ranBefore, boolean wasBroken)
         implements Verdict {}
@@ -57,23 +72,34 @@ public record ServiceComparison(
       return List.of();
     }
     Map<String, ServiceStatus> all = new TreeMap<>(now.services());
-    before
-        .services()
-        .forEach(
-            (title, former) ->
-                all.putIfAbsent(
-                    title, ServiceStatus.of(former.kind(), former.name(), State.REMOVED)));
+    before.services().forEach((title, former) -> all.putIfAbsent(title, former.in(State.REMOVED)));
     List<Verdict> verdicts = new ArrayList<>();
     for (ServiceStatus service : all.values()) {
       // A dockerd that did not run had no running containers.
       boolean wasKnown =
           before.knows(service.kind())
               || (service.kind() == Kind.CONTAINER && before.isRoot() && before.unread().isEmpty());
-      if (wasKnown && now.knows(service.kind())) {
+      if (wasKnown
+          && now.knows(service.kind())
+          && before.users().contains(service.user())
+          && now.users().contains(service.user())) {
         verdicts.add(new Case(this, service).verdict());
       }
     }
     return verdicts;
+  }
+
+  private int longestWait() {
+    return isGuarded ? VERDICT_SECONDS : PATIENCE_SECONDS + STABLE_SECONDS;
+  }
+
+  /** Returns the orders for the manager of a service. A user and the system can share a name. */
+  private Stream<ServiceOrder> ordersFor(ServiceStatus service) {
+    return orders.stream()
+        .filter(
+            order ->
+                service.kind() == Kind.CONTAINER
+                    || ServiceCommands.isForUser(order) != service.user().isEmpty());
   }
 
   private boolean isRebooted() {
@@ -85,17 +111,18 @@ public record ServiceComparison(
    * a task names it.
    */
   private boolean hasLostNeed(ServiceStatus service, Set<String> seen) {
-    if (orders.stream().anyMatch(order -> order.namesNeedOf(service))) {
+    if (ordersFor(service).anyMatch(order -> order.namesNeedOf(service))) {
       return true;
     }
     for (String stem : service.needs()) {
-      ServiceStatus need = now.services().get(stem + ".service");
-      ServiceStatus former = before.services().get(stem + ".service");
+      String title = ServiceStatus.title(stem + ".service", service.user());
+      ServiceStatus need = now.services().get(title);
+      ServiceStatus former = before.services().get(title);
       if (need != null
           && former != null
           && seen.add(stem)
           && (need.state() == State.STOPPED
-              ? orders.stream().anyMatch(order -> order.names(need)) || hasLostNeed(need, seen)
+              ? ordersFor(need).anyMatch(order -> order.names(need)) || hasLostNeed(need, seen)
               : need.state() != State.REMOVED
                   && (!need.isUp() || need.started() != former.started()))) {
         return true;
@@ -113,17 +140,14 @@ public record ServiceComparison(
     private final List<ServiceOrder> orders;
     private final boolean wasBroken;
     private final boolean ranBefore;
+    private final long waited;
 
     Case(ServiceComparison lists, ServiceStatus service) {
       this.lists = lists;
       this.service = service;
       this.former =
-          lists
-              .before
-              .services()
-              .getOrDefault(
-                  service.title(), ServiceStatus.of(service.kind(), service.name(), State.STOPPED));
-      this.orders = lists.orders.stream().filter(order -> order.names(service)).toList();
+          lists.before.services().getOrDefault(service.title(), service.in(State.STOPPED));
+      this.orders = lists.ordersFor(service).filter(order -> order.names(service)).toList();
       // A service in a loop of restarts is often found running.
       this.wasBroken =
           former.state() == State.FAILED
@@ -131,8 +155,28 @@ public record ServiceComparison(
               || (former.state() != State.RESTARTING
                   && former.state() != State.STOPPED
                   && former.restarts() > 0
+                  && !former.is(Trait.CYCLING)
                   && lists.before.time() - former.changed() < STABLE_SECONDS);
-      this.ranBefore = former.isUp() && !wasBroken;
+      this.ranBefore = (former.isUp() || isCycling(former)) && !wasBroken;
+      this.waited = lists.now.time() - lists.firstLook;
+    }
+
+    /** A worker may end after some work, and leave its restart to the manager. */
+    private static boolean isCycling(ServiceStatus status) {
+      return status.state() == State.RESTARTING
+          ? status.endedCleanly()
+          : status.state() == State.RUNNING && status.is(Trait.CYCLING);
+    }
+
+    /** Returns whether it ends normally, and a task's restart has not turned a daemon into that. */
+    private boolean isWorker() {
+      return isCycling(service) && (!ranBefore || !isToRun() || isCycling(former));
+    }
+
+    /** A timer can also start a daemon: once, or whenever that does not run. */
+    private boolean isJob() {
+      return service.is(Trait.ONE_SHOT)
+          || (ranBefore ? former.is(Trait.TIMED) && !isToRun() : service.is(Trait.TIMED));
     }
 
     private boolean isToRun() {
@@ -146,9 +190,10 @@ public record ServiceComparison(
     /** Jobs are left to their tasks and timers, and what was broken to its owner. */
     private boolean isOfRun() {
       if (ranBefore) {
-        return !service.is(Trait.ONE_SHOT) || former.state() == State.ACTIVE;
+        return !isJob() || former.state() == State.ACTIVE;
       }
-      if (service.is(Trait.ONE_SHOT) || (wasBroken && !isToRun())) {
+      // A user's session starts units of its own.
+      if (isJob() || ((wasBroken || !service.user().isEmpty()) && !isToRun())) {
         return false;
       }
       // A package starts its services without naming them.
@@ -170,18 +215,14 @@ public record ServiceComparison(
           && (service.state() == State.STOPPED || service.state() == State.FAILED)) {
         return down("was stopped by a task");
       }
-      long waited = lists.now.time() - lists.firstLook;
       return switch (service.state()) {
         case RUNNING -> running();
         case ACTIVE ->
             former.state() == State.RUNNING && ranBefore && !isToStop()
                 ? down("has no process left")
-                : FINE;
-        case BUSY -> waited < PATIENCE_SECONDS + STABLE_SECONDS ? OPEN : FINE;
-        case RESTARTING ->
-            service.endedCleanly() && !(ranBefore && isToRun())
-                ? FINE
-                : waited < PATIENCE_SECONDS ? OPEN : restarting();
+                : reloaded();
+        case BUSY -> busy();
+        case RESTARTING -> isWorker() ? FINE : waited < PATIENCE_SECONDS ? OPEN : restarting();
         case FAILED ->
             isStoppedOnPurpose()
                 ? FINE
@@ -206,10 +247,72 @@ public record ServiceComparison(
       boolean wasRestarted =
           service.restarts() > 0
               && (service.restarts() != former.restarts() || service.started() != former.started());
-      if (!wasRestarted || lists.now.time() - service.started() >= STABLE_SECONDS) {
-        return FINE;
+      if (!wasRestarted || isWorker() || lists.now.time() - service.started() >= STABLE_SECONDS) {
+        Verdict reloaded = reloaded();
+        return reloaded.equals(FINE) ? service.health().map(this::checked).orElse(FINE) : reloaded;
       }
       return service.started() - lists.firstLook < PATIENCE_SECONDS ? OPEN : restarting();
+    }
+
+    private Verdict busy() {
+      boolean isMissed = ranBefore && former.state() == State.RUNNING && !isToStop();
+      if (waited < (isMissed ? lists.longestWait() : PATIENCE_SECONDS + STABLE_SECONDS)) {
+        return OPEN;
+      }
+      // A worker is often found between two runs.
+      if (!isMissed || isCycling(former)) {
+        return FINE;
+      }
+      String how = "has not come up within %d seconds".formatted(lists.longestWait());
+      return lists.isGuarded ? down(how) : new Verdict.Unsettled(service, how);
+    }
+
+    /** Judges a container by its health check, unless that did not pass before either. */
+    private Verdict checked(Health health) {
+      if (former.health().filter(Health::isDoubtful).isPresent()
+          || health.hasPassedAfter(lists.firstLook)) {
+        return FINE;
+      }
+      boolean isDecidedInTime =
+          (health.isStarting() || health.isFailing())
+              && health.verdictAt() <= lists.firstLook + lists.longestWait();
+      int limit = isDecidedInTime ? lists.longestWait() : lists.isGuarded ? CHECK_SECONDS : 0;
+      boolean isCheckDue = waited < limit && health.nextCheck() <= lists.firstLook + limit;
+      if (health.isUnhealthy()) {
+        // The failed checks may be from the middle of the run, or of a slow start.
+        return waited < PATIENCE_SECONDS || (health.checked() <= lists.firstLook && isCheckDue)
+            ? OPEN
+            : down("is unhealthy");
+      }
+      if (isCheckDue) {
+        return OPEN;
+      }
+      return lists.isGuarded && health.isFailing()
+          ? new Verdict.Unsettled(service, "fails its health check, but is not unhealthy yet")
+          : FINE;
+    }
+
+    private Verdict reloaded() {
+      // A unit without a process is not described in the first list.
+      if (service.rejection().isEmpty()
+          || service.rejection().equals(former.rejection())
+          || (service.state() == State.ACTIVE && service.changed() < lists.before.time())) {
+        // The host has waited for a unit that systemd has started or reloaded.
+        return service.is(Trait.RELOADS_LATER)
+                && isToRun()
+                && service.changed() < lists.before.time()
+                && waited < RELOAD_SECONDS
+            ? OPEN
+            : FINE;
+      }
+      boolean wasRejecting = !former.rejection().isEmpty();
+      return wasRejecting && !isToRun()
+          ? FINE
+          : new Verdict.Down(
+              service,
+              "has rejected a reload, so its new configuration is not in effect",
+              ranBefore && !wasRejecting,
+              wasBroken || wasRejecting);
     }
 
     private Verdict restarting() {
@@ -245,7 +348,7 @@ public record ServiceComparison(
           && lists.hasLostNeed(service, new HashSet<>())) {
         return down("was stopped with a unit that it requires");
       }
-      if (!ranBefore || service.is(Trait.ON_DEMAND) || service.is(Trait.ONE_SHOT)) {
+      if (!ranBefore || service.is(Trait.ON_DEMAND) || isJob()) {
         return FINE;
       }
       if (lists.isRebooted()) {

@@ -1,11 +1,14 @@
 package dev.plumb.module.outage;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * A unit of systemd or a container of docker, at one moment. Times are seconds on the host's clock.
  *
+ * @param user whose manager runs it; empty for the system's
  * @param names all by which a task can name it, without {@code .service}: its aliases, its
  *     template, the units that it is a part of, its compose project
  * @param needs the services without which systemd stops it, also without {@code .service}
@@ -14,10 +17,14 @@ import java.util.stream.Stream;
  * @param restarts how often it was restarted automatically
  * @param started when its process was started; 0 if that is not known
  * @param changed when it got its state
+ * @param rejection differs for each reload that it has rejected; empty if it has taken the last one
+ * @param health of a running container that has a health check
+ * @param composeUp the command with which compose makes the container anew; empty if there is none
  */
 public record ServiceStatus(
     Kind kind,
     String name,
+    String user,
     State state,
     Set<Trait> traits,
     Set<String> names,
@@ -26,7 +33,10 @@ public record ServiceStatus(
     boolean endedCleanly,
     int restarts,
     long started,
-    long changed) {
+    long changed,
+    String rejection,
+    Optional<Health> health,
+    List<String> composeUp) {
 
   public enum Kind {
     UNIT,
@@ -50,6 +60,12 @@ public record ServiceStatus(
   public enum Trait {
     /** It is meant to end. */
     ONE_SHOT,
+    /** A timer starts it, and may do so again. */
+    TIMED,
+    /** It was restarted automatically, after a normal end. */
+    CYCLING,
+    /** Its daemon is known to show a rejected reload only a moment later. */
+    RELOADS_LATER,
     /** A timer, a socket, a path or the bus starts it. */
     ON_DEMAND,
     /** It starts at boot, or has a restart policy. */
@@ -62,10 +78,11 @@ public record ServiceStatus(
   }
 
   /** Returns a service of which only the state is known. */
-  static ServiceStatus of(Kind kind, String name, State state) {
+  static ServiceStatus of(Kind kind, String name, String user, State state) {
     return new ServiceStatus(
         kind,
         name,
+        user,
         state,
         Set.of(),
         Set.of(stem(name)),
@@ -74,7 +91,15 @@ public record ServiceStatus(
         state != State.FAILED,
         0,
         0,
-        0);
+        0,
+        "",
+        Optional.empty(),
+        List.of());
+  }
+
+  /** Returns the same service, of which only another state is known. */
+  ServiceStatus in(State other) {
+    return of(kind, name, user, other);
   }
 
   public static String stem(String name) {
@@ -83,7 +108,11 @@ public record ServiceStatus(
 
   /** Returns its name for people, which no other service has. */
   public String title() {
-    return kind == Kind.UNIT ? name : "container " + name;
+    return kind == Kind.UNIT ? title(name, user) : "container " + name;
+  }
+
+  static String title(String unit, String user) {
+    return user.isEmpty() ? unit : unit + " of " + user;
   }
 
   boolean is(Trait trait) {
@@ -92,7 +121,9 @@ public record ServiceStatus(
 
   /** Returns whether it is meant to run, but has failed or keeps restarting. */
   public boolean isDead() {
-    return (state == State.FAILED || state == State.RESTARTING) && !is(Trait.ONE_SHOT);
+    return (state == State.FAILED || state == State.RESTARTING)
+        && !is(Trait.ONE_SHOT)
+        && !is(Trait.TIMED);
   }
 
   public boolean isUp() {

@@ -13,8 +13,9 @@ starts() {
     case $line in
       @*) [ -z "$time" ] || [ -n "$skip" ] || [ "$demand" = xx ] || echo "$time /$unit"
         time='' skip='' demand='' ;;
-      Id=*) unit=${line#Id=} ;;
-      Type=oneshot | TriggeredBy=*.timer* | NRestarts=[1-9]* | ActiveState=inactive | ActiveState=failed) skip=yes ;;
+      Id=*.service) unit=${line#Id=} ;;
+      TriggeredBy=*.timer*) case "$IFS$*$IFS" in *"$IFS$unit$IFS"*) ;; *) skip=yes ;; esac ;;
+      Id=*.socket | Id=*.timer | Type=oneshot | NRestarts=[1-9]* | ActiveState=inactive | ActiveState=failed) skip=yes ;;
       BusName=?* | UnitFileState=static) demand=x$demand ;;
       StateChangeTimestamp=?*) time=${line#* } time=${time% *} ;;
       /mesos-* | /k8s_*) ;;
@@ -34,7 +35,7 @@ starved() {
   }
 } 2>/dev/null
 young=
-for entry in $(starts | sort -r); do
+for entry in $(starts "$@" | sort -r); do
   { start=$(date -d "${entry% *}" +%s) && [ "$start" -ge "$since" ]; } || break
   young="$young$start ${entry##* }$IFS"
 done

@@ -1,12 +1,15 @@
 # title: start again
-# Arguments: "unit" or "container", and its name. The next comparison shows whether it has worked.
+# Arguments: "unit" or "container", its name, the user whose unit it is, and "restart" or "reload". The next comparison shows whether it has worked.
 # include services.sh
 if [ "$1" = unit ]; then
-  [ "$(systemctl show -p NeedDaemonReload -- "$2")" = NeedDaemonReload=no ] || systemctl daemon-reload
+  [ -z "$3" ] || uid=$(id -u -- "$3") || exit 0
+  [ "$(manager show -p NeedDaemonReload -- "$2")" = NeedDaemonReload=no ] || manager daemon-reload
   # A unit that has failed too often refuses to start.
-  systemctl reset-failed -- "$2"
-  systemctl restart -- "$2"
+  manager reset-failed -- "$2"
+  manager "$4" -- "$2"
+elif [ "$4" = reload ]; then
+  ask_docker kill --signal HUP -- "$2"
 else
-  ask_docker start -- "$2"
+  ask_docker restart -- "$2"
 fi
 exit 0

@@ -59,14 +59,15 @@ class ServiceComparisonTest {
   }
 
   private static String verdict(ServiceList before, ServiceList now, String commands) {
-    return new ServiceComparison(before, now, ServiceOrder.of(List.of(commands), true), 110, false)
+    return new ServiceComparison(
+            before, now, ServiceOrder.of(List.of(commands), true), 110, false, true)
         .verdicts().stream()
             .filter(each -> !(each instanceof Verdict.Fine))
             .map(
                 each ->
                     each instanceof Verdict.Down down
                         ? (down.wasBroken() ? "still " : "") + down.how()
-                        : "open")
+                        : each instanceof Verdict.Unsettled ? "unsettled" : "open")
             .findFirst()
             .orElse("fine");
   }
@@ -105,7 +106,17 @@ class ServiceComparisonTest {
           running | running NRestarts=4 since=120 | 121 | true | keeps restarting (4 restarts so far)
           running NRestarts=3 | running NRestarts=3 | 110 | true | fine
           running | starting | 110 | systemctl --no-block restart app | open
-          running | starting | 135 | systemctl --no-block restart app | fine
+          running | starting | 135 | systemctl --no-block restart app | open
+          running | starting | 350 | systemctl --no-block restart app | has not come up within 240 seconds
+          none | starting | 135 | systemctl --no-block start app | fine
+          running TriggeredBy=app.timer | failed TriggeredBy=app.timer | 110 | true | fine
+          running TriggeredBy=app.timer | failed TriggeredBy=app.timer | 110 | systemctl restart app | has failed (exit status 1)
+          waiting Result=success | waiting Result=success | 120 | systemctl restart app | fine
+          running | waiting Result=success | 120 | systemctl restart app | waits for a restart
+          running | failed | 110 | systemctl --user stop app | has failed (exit status 1)
+          running | running ReloadResult=exit-code StateChangeTimestamp=@105 | 110 | true | has rejected a reload, so its new configuration is not in effect
+          running ReloadResult=exit-code | running ReloadResult=exit-code | 110 | true | fine
+          running ReloadResult=exit-code | running ReloadResult=exit-code StateChangeTimestamp=@105 | 110 | systemctl reload app | still has rejected a reload, so its new configuration is not in effect
           none | failed | 110 | apt-get install app | has failed (exit status 1)
           none | failed TriggeredBy=app.timer | 110 | true | fine
           none | failed Transient=yes UnitFileState=transient | 110 | true | fine
@@ -206,6 +217,84 @@ class ServiceComparisonTest {
         .isEqualTo(expected);
   }
 
+  /** The state is the status, the failed checks, and the second and status of the last check. */
+  private static String checked(String state, int started, int interval, int startPeriod) {
+    String[] words = state.split(" ");
+    return "@containers 7\n/app running 0 false 0 %s %<s no - - 5d41\n+9 health=%s streak=%s checked=%s status=%s Interval=%d000000000 StartPeriod=%d000000000\n"
+        .formatted(
+            time("" + started),
+            words[0],
+            words[1],
+            time(words[2]),
+            words[3],
+            interval,
+            startPeriod);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          healthy 0 90 0   | healthy 0 90 0    | 1   | 30   | 0   | 110 | open
+          healthy 0 90 0   | healthy 0 120 0   | 1   | 30   | 0   | 121 | fine
+          healthy 0 90 0   | healthy 0 90 0    | 1   | 3600 | 0   | 110 | fine
+          healthy 0 90 0   | healthy 2 150 1   | 1   | 30   | 0   | 176 | open
+          healthy 0 90 0   | unhealthy 3 180 1 | 1   | 30   | 0   | 181 | is unhealthy
+          healthy 0 90 0   | unhealthy 3 111 1 | 105 | 1    | 0   | 112 | open
+          healthy 0 90 0   | unhealthy 0 90 0  | 1   | 3600 | 0   | 130 | fine
+          healthy 0 90 0   | starting 0 90 0   | 105 | 30   | 0   | 110 | open
+          healthy 0 90 0   | starting 0 90 0   | 105 | 3600 | 0   | 110 | fine
+          healthy 0 90 0   | starting 0 190 1  | 105 | 30   | 120 | 191 | open
+          healthy 0 90 0   | starting 0 175 1  | 105 | 30   | 900 | 176 | unsettled
+          unhealthy 9 90 1 | unhealthy 3 120 1 | 105 | 1    | 0   | 121 | fine
+          starting 1 90 1  | unhealthy 3 150 1 | 1   | 30   | 0   | 151 | fine
+          starting 0 0 0   | unhealthy 3 150 1 | 1   | 30   | 0   | 151 | is unhealthy
+          """)
+  void judgesAContainerByItsHealthCheck(
+      String before, String now, int started, int interval, int period, int time, String expected) {
+    assertThat(
+            verdict(
+                list(100, "a", checked(before, 1, interval, period)),
+                list(time, "a", checked(now, started, interval, period)),
+                "true"))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void waitsForNoPassingCheckUnlessTheRunIsGuarded() {
+    ServiceList list = list(110, "a", checked("healthy 0 90 0", 1, 30, 0));
+
+    assertThat(new ServiceComparison(list, list, List.of(), 110, false, false).verdicts())
+        .containsExactly(new Verdict.Fine());
+  }
+
+  @Test
+  void advisesToMakeAContainerAnewFromItsComposeFiles() {
+    String line =
+        "@containers 7\n/app restarting 1 false 3 - - always - shop 5d41\n+0 service=web project.working_dir=%2Fsrv%2Fa+b project.config_files=%2Fa.yml%2C%2Fb.yml";
+
+    assertThat(list(100, "a", line).services().values().stream().map(ServiceCommands::advice))
+        .map(words -> String.join("|", words))
+        .containsExactly(
+            "docker|compose|-p|shop|--project-directory|/srv/a b|-f|/a.yml|-f|/b.yml|up|-d|--force-recreate|web");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"yes, 0", "no, 1"})
+  void asksASocketWhetherItsServiceHasOneConnection(String accept, int services) {
+    String socket = "@details\n\nId=app@a.socket\nAccept=" + accept;
+
+    assertThat(
+            list(
+                    100,
+                    "a",
+                    unit("running Id=app@a.service UnitFileState=static TriggeredBy=app@a.socket")
+                        + socket)
+                .services())
+        .hasSize(services);
+  }
+
   @Test
   void leavesContainersToTheirScheduler() {
     assertThat(list(100, "a", container("mesos-1234", "7", "running 0 no", "")).services())
@@ -217,7 +306,7 @@ class ServiceComparisonTest {
     ServiceList now = list(110, "a", "@unread systemd\n");
 
     assertThat(
-            new ServiceComparison(list(100, "a", unit("running")), now, List.of(), 110, false)
+            new ServiceComparison(list(100, "a", unit("running")), now, List.of(), 110, false, true)
                 .verdicts())
         .isEmpty();
     assertThat(now.unread()).containsExactly("systemd");
@@ -233,7 +322,8 @@ class ServiceComparisonTest {
                     list(110, "a", units.formatted("failed failed")),
                     List.of(),
                     110,
-                    false)
+                    false,
+                    true)
                 .verdicts())
         .singleElement()
         .isInstanceOfSatisfying(
