@@ -111,27 +111,7 @@ public final class Engine implements RunExecutor {
   @Override
   public Event.RunEnded run(
       List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
-    EngineRun run = newRun(playbooks, inventory, options, hooks);
-    if (options.mode() == RunOptions.Mode.APPLY && hooks.checkout().isPresent()) {
-      run.compareServices();
-      if (options.records().safe()) {
-        RunHooks recording = RunHooks.NONE.recording(hooks.checkout().get());
-        run.beginWith(
-            sink -> {
-              EngineRun check = newRun(playbooks, inventory, options.validating(), recording, sink);
-              run.shared()
-                  .tasks()
-                  .validations()
-                  .continueAfter(check.shared().tasks().validations());
-              check.run(List.of());
-            });
-        run.endWith(
-            sink ->
-                newRun(playbooks, inventory, options.verifying(), RunHooks.NONE, sink)
-                    .run(List.of()));
-      }
-    }
-    return run.run(problemsBeforeRun(playbooks));
+    return newRun(playbooks, inventory, options, hooks).run();
   }
 
   /**
@@ -239,6 +219,16 @@ public final class Engine implements RunExecutor {
       RunOptions options,
       RunHooks hooks,
       EventSink events) {
+    return newRun(playbooks, inventory, options, hooks, events, connector);
+  }
+
+  EngineRun newRun(
+      List<Playbook> playbooks,
+      LiveInventory inventory,
+      RunOptions options,
+      RunHooks hooks,
+      EventSink events,
+      Connector connector) {
     ConnectionOptions connection = options.connection();
     connection.password().ifPresent(redaction::register);
     connection.becomePassword().ifPresent(redaction::register);
@@ -277,9 +267,7 @@ public final class Engine implements RunExecutor {
             options.records().findsLeftovers(),
             vars.inventorySize(),
             redaction.withoutCredentials());
-    if (options.records().safe()) {
-      applied.refuseNewerWork();
-    }
+
     options
         .records()
         .part()
@@ -294,7 +282,7 @@ public final class Engine implements RunExecutor {
             options.extraVars());
     if (!check
         && hooks.repair().isEmpty()
-        && (options.records().keepUndo() > 0 || options.records().undoOnFailure())) {
+        && (options.records().keepUndo() > 0 || options.records().isGuarded())) {
       hooks.checkout().ifPresent(_ -> undo.start(() -> undo.describe(SavedRun.APPLY, "")));
     }
     EventPublisher publisher =
@@ -327,9 +315,11 @@ public final class Engine implements RunExecutor {
         .confinement()
         .ifPresent(test -> test.represented().forEach(host -> vars.host(host).factsDue(true)));
     ServiceWatch services = new ServiceWatch();
+    if (!check && hooks.checkout().isPresent()) {
+      services.start();
+    }
     // A plan must not fail where its safe apply would continue.
-    if (options.records().safe()
-        || (check && hooks.inputs().needsAllFiles() && hooks.confinement().isEmpty())) {
+    if (check && hooks.inputs().needsAllFiles() && hooks.confinement().isEmpty()) {
       services.dead().start();
     }
     TaskContext context =
@@ -349,6 +339,7 @@ public final class Engine implements RunExecutor {
             new Validations(check && options.probes().validates()),
             services);
     return new EngineRun(
+        this,
         playbooks,
         inventory,
         vars,
@@ -368,6 +359,7 @@ public final class Engine implements RunExecutor {
             hooks.accepts()),
         modules,
         options,
+        hooks.health(),
         hooks.follower().orElse(followers));
   }
 

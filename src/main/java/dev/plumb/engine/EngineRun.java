@@ -7,15 +7,12 @@ import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.HostSummary;
-import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
-import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.RootCauses;
 import dev.plumb.engine.task.TaskContext;
-import dev.plumb.engine.task.TaskOnHost;
-import dev.plumb.engine.task.TaskOutcomes;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleRegistry;
@@ -32,7 +29,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +44,9 @@ import java.util.stream.Stream;
 /** One run of the engine: resolves hosts, renders ahead, runs the plays, and summarizes. */
 public final class EngineRun {
 
+  private final Engine engine;
   private final List<Playbook> playbooks;
+  private final List<Playbook> health;
   private final LiveInventory inventory;
   private final RunVars vars;
   private final PlayTargets targets;
@@ -62,13 +60,13 @@ public final class EngineRun {
   private final OutageCheck outages;
   private final List<PlayRun> plays = new ArrayList<>();
   private final NavigableMap<HostName, List<String>> undone = new TreeMap<>();
+  private final Map<HostName, NotUndone> notUndone = new TreeMap<>();
   private final List<HostName> stopped = new ArrayList<>();
   private final List<HostName> notAttempted = new ArrayList<>();
-  private final Set<HostRun> confirmed = new HashSet<>();
-  private Optional<Consumer<EventSink>> preflight = Optional.empty();
-  private Optional<Consumer<EventSink>> lastCheck = Optional.empty();
+  private final LoginCheck logins;
 
   EngineRun(
+      Engine engine,
       List<Playbook> playbooks,
       LiveInventory inventory,
       RunVars vars,
@@ -78,7 +76,10 @@ public final class EngineRun {
       PlayContext shared,
       ModuleRegistry modules,
       RunOptions options,
+      List<Playbook> health,
       Function<EngineRun, RunFollower> followers) {
+    this.engine = engine;
+    this.health = health;
     this.options = options;
     this.modules = modules;
     this.followers = followers;
@@ -92,30 +93,18 @@ public final class EngineRun {
     this.context = shared.tasks();
     this.outages =
         new OutageCheck(
-            shared, options.records().undoOnFailure() || context.mode().repair().isPresent());
+            shared, options.records().isGuarded() || context.mode().repair().isPresent());
+    this.logins = new LoginCheck(context);
   }
 
-  void compareServices() {
-    context.services().start();
+  /** Prepares a stage of this run, with its inventory, its connections and its interruption. */
+  public EngineRun beside(List<Playbook> others, RunOptions own, RunHooks hooks, EventSink events) {
+    return engine.newRun(others, inventory, own, hooks, events, context.sessions().lender());
   }
 
-  /** Sets the check that may stop hosts before the first task. */
-  void beginWith(Consumer<EventSink> check) {
-    preflight = Optional.of(check);
-  }
-
-  /** Sets the check that verifies postponed tasks. */
-  void endWith(Consumer<EventSink> check) {
-    lastCheck = Optional.of(check);
-  }
-
-  private boolean passesPreflight() {
-    if (preflight.isEmpty() || plays.isEmpty()) {
-      return true;
-    }
-    Preflight result = Preflight.of(preflight.get());
-    inventory.forgetAdditions();
-    return result.admit(shared, plays.getFirst().target().play());
+  /** Runs the playbooks, after everything that can be found wrong without a host. */
+  public Event.RunEnded run() {
+    return run(engine.problemsBeforeRun(playbooks));
   }
 
   /**
@@ -164,25 +153,8 @@ public final class EngineRun {
               .forEach(context.events()::warn);
           Stream.concat(found.stream(), targets.warnings().stream())
               .forEach(context.events()::warn);
-          boolean isComplete = passesPreflight() && runPlaysOrEnd(follower);
-          List<HostRun> failed =
-              new ArrayList<>(
-                  context
-                      .validations()
-                      .runDue(
-                          context,
-                          shared.hosts().all().stream()
-                              .filter(host -> !hasStopped(host.name()))
-                              .toList()));
-          if (!context.services().isEmpty() || !failed.isEmpty()) {
-            // It may put the files of sshd back, and start it again.
-            confirmLogins();
-            failed.addAll(outages.atEnd(plays.getLast().target().play()));
-            follower.afterServices(plays, failed);
-          }
-          if (lastCheck.isPresent() && !plays.isEmpty()) {
-            PostponedTasks.verify(lastCheck.get(), shared, plays.getLast().target().play());
-          }
+          boolean isComplete = follower.admit(plays) && runPlaysOrEnd(follower);
+          follower.afterPlays(plays);
           context.validations().finish(context, shared.hosts(), this::hasStopped);
           if (isComplete
               && context.applied().findsLeftovers()
@@ -224,11 +196,11 @@ public final class EngineRun {
       if (vars.cachesFacts() && !context.interruption().isRequested()) {
         context.facts().gatherUnused(play.hosts(), play.target().play());
       }
-      List<HostRun> down = outages.afterBatch(play, plays.subList(i + 1, plays.size()));
-      if (!down.isEmpty()) {
+      boolean halts =
+          follower.afterBatch(plays.subList(0, i + 1), plays.subList(i + 1, plays.size()));
+      if (halts) {
         play.stopIfFailed(moreBatches);
       }
-      boolean isUndone = follower.afterBatch(plays.subList(0, i + 1), down) || !down.isEmpty();
       while (play.playEnded()
           && i + 1 < plays.size()
           && plays.get(i + 1).target().equals(play.target())) {
@@ -237,7 +209,7 @@ public final class EngineRun {
       if (shared.inventory().changeCount() > inventoryChanges) {
         resolveRemaining(plays, i + 1, play.target());
       }
-      if (play.isStopped() || (isUndone && moreBatches)) {
+      if (play.isStopped() || (halts && moreBatches)) {
         stopped.addAll(
             names(
                 play.hosts().stream()
@@ -271,7 +243,7 @@ public final class EngineRun {
       work.run();
     } finally {
       context.applied().save(context.executor(), context.undo().end(logs));
-      confirmLogins();
+      logins.confirm(shared.hosts().all());
       context.sessions().closeAll();
     }
     if (vars.cachesFacts()) {
@@ -291,6 +263,7 @@ public final class EngineRun {
             stopped,
             notAttempted,
             undone,
+            List.copyOf(notUndone.values()),
             outages.outages());
     context.events().publish(ended);
     return ended;
@@ -394,6 +367,25 @@ public final class EngineRun {
   /** Notes for the summary that the changes of a host were taken back, except for some. */
   public void noteUndone(HostName host, List<String> remaining) {
     undone.put(host, remaining);
+    notUndone.remove(host);
+  }
+
+  /** Notes for the summary that a host keeps changes which a command can take back. */
+  public void note(NotUndone host) {
+    notUndone.put(host.host(), host);
+  }
+
+  public LoginCheck logins() {
+    return logins;
+  }
+
+  public LiveInventory inventory() {
+    return inventory;
+  }
+
+  /** Returns the project's health playbook, if it has one. */
+  public List<Playbook> health() {
+    return health;
   }
 
   /** Gives each host of the playbooks, and of one more play, the connection of its last play. */
@@ -477,34 +469,6 @@ public final class EngineRun {
       instances.addAll(play.target().tasks());
     }
     return instances;
-  }
-
-  /** Reports a second result for a task after which plumb can no longer log in to its host. */
-  private void confirmLogins() {
-    context
-        .executor()
-        .runUntilBlocked(
-            shared.hosts().all().stream()
-                .filter(
-                    host ->
-                        host.login().needsConfirmation(host.isUnreachable()) && confirmed.add(host))
-                .toList(),
-            host -> {
-              Outcome outcome =
-                  Outcome.catching(
-                      () ->
-                          host.login()
-                              .confirm(context.sessions(), context.events()::warn)
-                              .map(
-                                  why ->
-                                      host.login().blamesFirewall()
-                                          ? Outcome.failed(why)
-                                          : Outcome.refused(why))
-                              .orElse(Outcome.ok(Map.of())));
-              if (outcome.status() != Status.OK) {
-                new TaskOutcomes(new TaskOnHost(host.login().task(), host, context)).end(outcome);
-              }
-            });
   }
 
   private SortedMap<HostName, HostSummary> summaries() {

@@ -1,5 +1,6 @@
 package dev.plumb.engine;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.services.ChangedMachine;
@@ -13,10 +14,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -24,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides when an apply compares the services of its hosts, and reports those that are down. */
+/** Compares the services of hosts, and keeps what a run has left down. */
 public final class OutageCheck {
 
   /** Names the results among those of tasks. */
@@ -36,6 +39,9 @@ public final class OutageCheck {
 
   /** By machine and service. */
   private final Map<List<Object>, Outage> outages = new LinkedHashMap<>();
+
+  /** The hosts whose changes have broken something that worked before. */
+  private final Set<HostName> harmful = new HashSet<>();
 
   /** The services that the last comparison of each machine has found down. */
   private final Map<ChangedMachine, List<DownService>> down = new ConcurrentHashMap<>();
@@ -53,49 +59,25 @@ public final class OutageCheck {
     return List.copyOf(outages.values());
   }
 
+  public boolean failsHosts() {
+    return failsHosts;
+  }
+
   /**
-   * Compares the hosts of a batch that have finished, or that a rolling play leaves. Between other
-   * plays a service may be down on its way.
+   * Compares the machines that some hosts have changed since their last comparison.
    *
-   * @param later the batches that follow
-   * @return the hosts that have failed by it
+   * @param isLast false for a machine on which a later play may still set up a new service
+   * @return the hosts that it has found at fault
    */
-  List<HostRun> afterBatch(PlayRun batch, List<PlayRun> later) {
-    if (!failsHosts || context.services().isEmpty()) {
-      return List.of();
-    }
-    Set<HostName> continuing =
-        later.stream()
-            .flatMap(each -> each.hosts().stream())
-            .filter(host -> !host.isFailed())
-            .map(HostRun::name)
-            .collect(Collectors.toSet());
-    boolean isRolling = batch.target().batches().size() > 1;
-    List<HostName> due =
-        EngineRun.names(batch.hosts()).stream()
-            .filter(host -> isRolling || !continuing.contains(host))
+  public Set<HostRun> compare(Collection<HostRun> hosts, Predicate<HostName> isLast, Play play) {
+    List<ChangedMachine> due =
+        context.services().changedBy(hosts.stream().map(HostRun::name).toList()).stream()
+            .filter(this::isDue)
             .toList();
-    return report(
-        context.services().changedBy(due),
-        machine -> !continuing.contains(machine.name()),
-        batch.target().play());
-  }
-
-  /** Compares all that is left, and returns the hosts that have failed by it. */
-  List<HostRun> atEnd(Play last) {
-    return report(
-        context.services().changedBy(shared.hosts().all().stream().map(HostRun::name).toList()),
-        _ -> true,
-        last);
-  }
-
-  private List<HostRun> report(
-      List<ChangedMachine> machines, Predicate<ChangedMachine> isLast, Play play) {
-    List<ChangedMachine> due = machines.stream().filter(this::isDue).toList();
-    compare(due, isLast);
-    Set<HostRun> failed = new LinkedHashSet<>();
-    due.forEach(machine -> publishNew(machine, play, failed));
-    return List.copyOf(failed);
+    compare(due, machine -> isLast.test(machine.name()));
+    Set<HostRun> blamed = new LinkedHashSet<>();
+    due.forEach(machine -> blamed.addAll(publishNew(machine, play)));
+    return blamed;
   }
 
   /** A command that {@code changed_when} has called unchanged is no change. */
@@ -138,26 +120,103 @@ public final class OutageCheck {
             });
   }
 
-  private void publishNew(ChangedMachine machine, Play play, Set<HostRun> failed) {
+  private List<HostRun> publishNew(ChangedMachine machine, Play play) {
+    List<HostRun> all = new ArrayList<>();
+    Set<HostRun> failed = new HashSet<>();
     for (DownService service : down(machine)) {
       List<Object> key = List.of(machine, service.title());
-      if (outages.containsKey(key)) {
-        continue;
+      if (!outages.containsKey(key)) {
+        List<HostRun> blamed = hosts(service.blamed());
+        List<HostRun> failing =
+            blamed.stream()
+                .filter(host -> failsHosts && (!host.isFailed() || failed.contains(host)))
+                .toList();
+        add(
+            key,
+            service.outage(
+                !failing.isEmpty(), context.events()::masked, context.events()::maskedLog),
+            TASK,
+            failing,
+            play);
+        failed.addAll(failing);
+        all.addAll(blamed);
+        if (service.ranBefore()) {
+          harmful.addAll(service.blamed());
+        }
       }
-      List<HostRun> blamed =
-          hosts(service.blamed()).stream()
-              .filter(host -> failsHosts && (!host.isFailed() || failed.contains(host)))
-              .toList();
-      Outage outage =
-          service.outage(!blamed.isEmpty(), context.events()::masked, context.events()::maskedLog);
-      outages.put(key, outage);
-      new OwnTask(TASK, play, outage.problem().place(), context)
-          .end(blamed, Outcome.failed(outage.problem()));
-      if (blamed.isEmpty()) {
-        context.events().warn(outage.problem());
-      }
-      failed.addAll(blamed);
     }
+    return all;
+  }
+
+  private void add(List<Object> key, Outage outage, String task, List<HostRun> failing, Play play) {
+    outages.put(key, outage);
+    if (failing.isEmpty()) {
+      context.events().warn(outage.problem());
+    } else {
+      new OwnTask(task, play, outage.problem().place(), context)
+          .end(failing, Outcome.failed(outage.problem()));
+    }
+  }
+
+  /**
+   * Reports that something else than a service has stopped working, unless it is reported already.
+   *
+   * @param what its name in the summary
+   * @param task names the result among those of tasks
+   */
+  public void report(
+      HostName host,
+      String what,
+      Diagnostic problem,
+      String task,
+      List<HostRun> blamed,
+      Play play) {
+    List<Object> key = List.of(host, what);
+    if (!isDown(host, what)) {
+      List<HostRun> failing =
+          blamed.stream().filter(each -> failsHosts && !each.isFailed()).toList();
+      add(
+          key,
+          new Outage(
+              host, what, Outage.State.DOWN, failing.isEmpty() ? problem.asWarning() : problem, ""),
+          task,
+          failing,
+          play);
+      harmful.addAll(EngineRun.names(blamed));
+    }
+  }
+
+  public boolean isDown(HostName host, String what) {
+    return Optional.ofNullable(outages.get(List.of(host, what))).filter(Outage::isDown).isPresent();
+  }
+
+  /** Notes that such a thing works again. */
+  public void recovered(HostName host, String what) {
+    outages.computeIfPresent(List.of(host, what), (_, outage) -> outage.in(Outage.State.BACK));
+  }
+
+  /** Returns whether the run has broken something by the tasks of a host that worked before. */
+  public boolean isHarmful(HostRun host) {
+    return harmful.contains(host.name()) || isLeftStopped(host);
+  }
+
+  /** A failure may have come between the stop of a service and the task that names it again. */
+  private boolean isLeftStopped(HostRun host) {
+    Set<String> stopped =
+        context.services().changedBy(List.of(host.name())).stream()
+            .flatMap(machine -> machine.namesOfStopped().stream())
+            .flatMap(Set::stream)
+            .collect(Collectors.toSet());
+    return !stopped.isEmpty()
+        && host.missed().words().stream()
+            .anyMatch(word -> stopped.contains(word.replaceFirst("\\.service$", "")));
+  }
+
+  /** Returns a service that works, and that an undo of a host would stop. */
+  public Optional<String> newService(HostName host) {
+    return context.services().changedBy(List.of(host)).stream()
+        .flatMap(machine -> machine.newService().stream())
+        .findFirst();
   }
 
   /** Starts the services that an undo has left down, and finds out which are back. */
@@ -175,7 +234,7 @@ public final class OutageCheck {
     machines.forEach(machine -> reported.put(machine, new ArrayList<>(down(machine))));
     compare(machines, _ -> true);
     for (ChangedMachine machine : machines) {
-      publishNew(machine, play, new LinkedHashSet<>());
+      publishNew(machine, play);
       reported.merge(
           machine,
           down(machine),
@@ -192,7 +251,7 @@ public final class OutageCheck {
             .toList();
     context.executor().runUntilBlocked(restarted, each -> each.startAgain(missing.apply(each)));
     compare(restarted, _ -> true);
-    restarted.forEach(machine -> publishNew(machine, play, new LinkedHashSet<>()));
+    restarted.forEach(machine -> publishNew(machine, play));
     reported.forEach((machine, all) -> all.forEach(service -> update(machine, service)));
   }
 
@@ -217,14 +276,15 @@ public final class OutageCheck {
     }
   }
 
-  /** Describes the services that are down on the machines that a host has changed. */
+  /** Describes what is down on a host, and on the machines that it has changed. */
   public List<String> remaining(HostName host) {
     List<ChangedMachine> machines = context.services().changedBy(List.of(host));
     List<String> all = new ArrayList<>();
     outages.forEach(
         (key, outage) -> {
-          if (outage.state() == Outage.State.DOWN && !Collections.disjoint(key, machines)) {
-            all.add(outage.service() + " is down");
+          if (outage.state() == Outage.State.DOWN
+              && (key.getFirst().equals(host) || !Collections.disjoint(key, machines))) {
+            all.add(outage.service() + (outage.command().isEmpty() ? " fails" : " is down"));
           }
         });
     return all;

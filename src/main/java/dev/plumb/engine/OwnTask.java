@@ -21,13 +21,13 @@ import java.util.Set;
  *
  * @param place of the cause; the play's if it has none
  */
-record OwnTask(String name, Play play, Place place, TaskContext context) {
+public record OwnTask(String name, Play play, Place place, TaskContext context) {
 
-  OwnTask {
+  public OwnTask {
     place = (place.known() ? place : play.place()).withoutText();
   }
 
-  void end(List<HostRun> hosts, Outcome outcome) {
+  public void end(List<HostRun> hosts, Outcome outcome) {
     Task task =
         Task.plain(name, Value.nothing(), place, new ModuleRegistry(List.of()), Set.of(), ".");
     TaskInstance instance = TaskInstance.of(play, List.of(task)).getFirst();

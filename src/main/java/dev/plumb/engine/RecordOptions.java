@@ -9,8 +9,8 @@ import java.util.Optional;
  * What a run does with the records on its hosts.
  *
  * @param keepUndo the number of runs whose former state a host keeps
- * @param safe whether a silent check comes first, and may stop the apply; it implies {@code
- *     undoOnFailure}
+ * @param undoOnFailure whether each host that fails is undone
+ * @param safe whether a silent check comes first, and a host is undone where that helps
  * @param findsLeftovers false unless the run has all tasks of its playbooks
  * @param part empty unless other processes do the rest of the run
  */
@@ -32,5 +32,10 @@ public record RecordOptions(
 
   public RecordOptions(int keepUndo, boolean undoOnFailure, boolean findsLeftovers) {
     this(keepUndo, undoOnFailure, false, findsLeftovers, Optional.empty());
+  }
+
+  /** Returns whether an outage fails its host, which may then be undone. */
+  public boolean isGuarded() {
+    return undoOnFailure || safe;
   }
 }

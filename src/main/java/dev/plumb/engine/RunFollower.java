@@ -1,6 +1,5 @@
 package dev.plumb.engine;
 
-import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.value.HostName;
 import java.util.List;
@@ -17,18 +16,18 @@ public interface RunFollower {
    */
   void beforePlays(List<PlayRun> plays);
 
-  /**
-   * Returns whether no further batch may start.
-   *
-   * @param plays all that have run
-   * @param down the hosts that a service has just failed, which may be of other batches
-   */
-  boolean afterBatch(List<PlayRun> plays, List<HostRun> down);
+  /** Called before the first task. Returns whether the plays can begin. */
+  boolean admit(List<PlayRun> plays);
 
   /**
-   * @param down the hosts that the last comparison of services has failed
+   * Returns whether a failure must keep the further batches of the play from starting.
+   *
+   * @param done all that have run
    */
-  void afterServices(List<PlayRun> plays, List<HostRun> down);
+  boolean afterBatch(List<PlayRun> done, List<PlayRun> later);
+
+  /** Called after the last batch, also if the run has stopped early. */
+  void afterPlays(List<PlayRun> plays);
 
   /** Called only if the run has had all tasks of its playbooks, and has reached their end. */
   void afterWholeRun();

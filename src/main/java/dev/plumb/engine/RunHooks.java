@@ -9,8 +9,10 @@ import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.hook.QuestionMemory;
+import dev.plumb.project.playbook.Playbook;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -26,6 +28,7 @@ import java.util.function.Predicate;
  * @param follower replaces that of the engine
  * @param confinement empty unless the run is a test on twins
  * @param repair empty unless an apply is limited to drift
+ * @param health what asks the hosts whether they work, before and after a run that changes them
  */
 public record RunHooks(
     Predicate<String> accepts,
@@ -39,213 +42,113 @@ public record RunHooks(
     CallObserver calls,
     Optional<QuestionMemory> memory,
     Optional<Function<EngineRun, RunFollower>> follower,
-    Optional<Confinement> confinement) {
+    Optional<Confinement> confinement,
+    List<Playbook> health) {
 
   /** Runs all tasks and follows nothing. */
-  public static final RunHooks NONE =
-      new RunHooks(
-          _ -> true,
-          PlanGuard.NONE,
-          InputObserver.NONE,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          List.of(),
-          CallObserver.NONE,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+  public static final RunHooks NONE = new Builder().build();
 
-  public RunHooks accepting(Predicate<String> tasks) {
-    return new RunHooks(
-        tasks,
-        guard,
-        inputs,
-        journal,
-        checkout,
-        owner,
-        repair,
-        traces,
-        calls,
-        memory,
-        follower,
-        confinement);
+  private static final class Builder {
+    Predicate<String> accepts = _ -> true;
+    PlanGuard guard = PlanGuard.NONE;
+    InputObserver inputs = InputObserver.NONE;
+    Optional<ActionJournal> journal = Optional.empty();
+    Optional<ProjectCheckout> checkout = Optional.empty();
+    Optional<ProjectCheckout> owner = Optional.empty();
+    Optional<DriftRepair> repair = Optional.empty();
+    List<RunTrace> traces = List.of();
+    CallObserver calls = CallObserver.NONE;
+    Optional<QuestionMemory> memory = Optional.empty();
+    Optional<Function<EngineRun, RunFollower>> follower = Optional.empty();
+    Optional<Confinement> confinement = Optional.empty();
+    List<Playbook> health = List.of();
+
+    RunHooks build() {
+      return new RunHooks(
+          accepts,
+          guard,
+          inputs,
+          journal,
+          checkout,
+          owner,
+          repair,
+          traces,
+          calls,
+          memory,
+          follower,
+          confinement,
+          health);
+    }
+  }
+
+  private RunHooks with(Consumer<Builder> change) {
+    Builder copy = new Builder();
+    copy.accepts = accepts;
+    copy.guard = guard;
+    copy.inputs = inputs;
+    copy.journal = journal;
+    copy.checkout = checkout;
+    copy.owner = owner;
+    copy.repair = repair;
+    copy.traces = traces;
+    copy.calls = calls;
+    copy.memory = memory;
+    copy.follower = follower;
+    copy.confinement = confinement;
+    copy.health = health;
+    change.accept(copy);
+    return copy.build();
+  }
+
+  public RunHooks accepting(Predicate<String> other) {
+    return with(copy -> copy.accepts = other);
   }
 
   public RunHooks withGuard(PlanGuard other) {
-    return new RunHooks(
-        accepts,
-        other,
-        inputs,
-        journal,
-        checkout,
-        owner,
-        repair,
-        traces,
-        calls,
-        memory,
-        follower,
-        confinement);
+    return with(copy -> copy.guard = other);
   }
 
   public RunHooks withInputs(InputObserver other) {
-    return new RunHooks(
-        accepts,
-        guard,
-        other,
-        journal,
-        checkout,
-        owner,
-        repair,
-        traces,
-        calls,
-        memory,
-        follower,
-        confinement);
+    return with(copy -> copy.inputs = other);
   }
 
   public RunHooks withJournal(ActionJournal other) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        Optional.of(other),
-        checkout,
-        owner,
-        repair,
-        traces,
-        calls,
-        memory,
-        follower,
-        confinement);
+    return with(copy -> copy.journal = Optional.of(other));
   }
 
-  public RunHooks recording(ProjectCheckout source) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        journal,
-        Optional.of(source),
-        Optional.of(source),
-        repair,
-        traces,
-        calls,
-        memory,
-        follower,
-        confinement);
-  }
-
-  public RunHooks ownedBy(ProjectCheckout project) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        journal,
-        checkout,
-        Optional.of(project),
-        repair,
-        traces,
-        calls,
-        memory,
-        follower,
-        confinement);
+  public RunHooks ownedBy(ProjectCheckout other) {
+    return with(copy -> copy.owner = Optional.of(other));
   }
 
   public RunHooks followedBy(Function<EngineRun, RunFollower> other) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        journal,
-        checkout,
-        owner,
-        repair,
-        traces,
-        calls,
-        memory,
-        Optional.of(other),
-        confinement);
+    return with(copy -> copy.follower = Optional.of(other));
   }
 
-  public RunHooks repairing(DriftRepair drift) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        journal,
-        checkout,
-        owner,
-        Optional.of(drift),
-        traces,
-        calls,
-        memory,
-        follower,
-        confinement);
+  public RunHooks repairing(DriftRepair other) {
+    return with(copy -> copy.repair = Optional.of(other));
   }
 
-  public RunHooks withTraces(List<RunTrace> others) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        journal,
-        checkout,
-        owner,
-        repair,
-        others,
-        calls,
-        memory,
-        follower,
-        confinement);
+  public RunHooks withTraces(List<RunTrace> other) {
+    return with(copy -> copy.traces = other);
   }
 
   public RunHooks observing(CallObserver other) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        journal,
-        checkout,
-        owner,
-        repair,
-        traces,
-        other,
-        memory,
-        follower,
-        confinement);
+    return with(copy -> copy.calls = other);
   }
 
   public RunHooks withMemory(QuestionMemory other) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        journal,
-        checkout,
-        owner,
-        repair,
-        traces,
-        calls,
-        Optional.of(other),
-        follower,
-        confinement);
+    return with(copy -> copy.memory = Optional.of(other));
   }
 
   public RunHooks confinedBy(Confinement other) {
-    return new RunHooks(
-        accepts,
-        guard,
-        inputs,
-        journal,
-        checkout,
-        owner,
-        repair,
-        traces,
-        calls,
-        memory,
-        follower,
-        Optional.of(other));
+    return with(copy -> copy.confinement = Optional.of(other));
+  }
+
+  public RunHooks withHealth(List<Playbook> other) {
+    return with(copy -> copy.health = other);
+  }
+
+  public RunHooks recording(ProjectCheckout source) {
+    return ownedBy(source).with(copy -> copy.checkout = Optional.of(source));
   }
 }

@@ -8,6 +8,7 @@ import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -223,7 +224,7 @@ public record RunOptions(
   }
 
   /** Returns the options of the check before a safe apply. */
-  RunOptions validating() {
+  public RunOptions validating() {
     return new RunOptions(
         Mode.CHECK,
         limit,
@@ -240,7 +241,7 @@ public record RunOptions(
   }
 
   /** Returns the options of the check after a safe apply that has postponed tasks. */
-  RunOptions verifying() {
+  public RunOptions verifying() {
     return checking(probes.goal()).with(RecordOptions.NONE);
   }
 
@@ -258,6 +259,22 @@ public record RunOptions(
         variables,
         new ProbeOptions(
             probes.lookahead(), probes.runQueries(), probes.readOnlyTasks(), goal, false),
-        records);
+        new RecordOptions(0, false, records.findsLeftovers()));
+  }
+
+  /** Returns the options of a run that asks some hosts all questions of a playbook, beside this. */
+  public RunOptions asking(Optional<String> hosts) {
+    return new RunOptions(
+        Mode.APPLY,
+        hosts,
+        TagFilter.DEFAULT,
+        extraVars,
+        forks,
+        false,
+        false,
+        connection.withoutLock(),
+        variables,
+        new ProbeOptions(probes.lookahead(), false, List.of()),
+        RecordOptions.NONE);
   }
 }

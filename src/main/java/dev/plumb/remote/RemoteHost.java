@@ -60,6 +60,11 @@ public interface RemoteHost extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Returns whether the user has typed an answer for the last login, such as a one-time code. */
+  default boolean hasTypedLogin() {
+    return false;
+  }
+
   /** Sets the only observer. A host that cannot report anything ignores it. */
   default void observe(TransportObserver observer) {}
 

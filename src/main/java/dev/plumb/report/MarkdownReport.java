@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Leftover;
+import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
@@ -61,6 +62,7 @@ public final class MarkdownReport extends FileReport {
   /** The parts of the report, in their order. */
   private enum Section {
     OUTAGES,
+    NOT_UNDONE,
     FAILED_VALIDATIONS,
     FAILURES,
     NOT_VALIDATED,
@@ -217,6 +219,14 @@ public final class MarkdownReport extends FileReport {
             Leftover::host,
             each -> (each.undeclared().isPresent() ? "undeclared " : "") + each.describe()));
     sections.put(Section.OUTAGES, byText(ended.outages().stream(), Outage::host, Outage::explain));
+    sections.put(
+        Section.NOT_UNDONE,
+        byText(
+            ended.notUndone().stream(),
+            NotUndone::host,
+            each ->
+                "Keeps changes, because %s. To take back what can be: %s"
+                    .formatted(each.reason(), NotUndone.command(List.of(each)))));
     List<String> entries = new ArrayList<>();
     sections.forEach(
         (section, texts) -> {

@@ -9,6 +9,7 @@ import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Leftover;
+import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
@@ -106,6 +107,15 @@ public final class RecordedEvents {
                   hosts("stopped"),
                   hosts("not_attempted"),
                   undone(),
+                  list("not_undone").stream()
+                      .map(each -> new RecordedEvents(((Value.Entries) each).map()))
+                      .map(
+                          each ->
+                              new NotUndone(
+                                  new HostName(each.text("host")),
+                                  each.text("reason"),
+                                  each.text("run")))
+                      .toList(),
                   list("outages").stream()
                       .map(each -> new RecordedEvents(((Value.Entries) each).map()).outage())
                       .toList());

@@ -6,6 +6,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Leftover;
+import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
@@ -45,6 +46,18 @@ final class ReportJson {
       names(json, "not_attempted", ended.notAttempted());
     }
     outages(json, ended.outages());
+    if (!ended.notUndone().isEmpty()) {
+      json.writeArrayFieldStart("not_undone");
+      for (NotUndone each : ended.notUndone()) {
+        json.writeStartObject();
+        json.writeStringField("host", each.host().value());
+        json.writeStringField("reason", each.reason());
+        json.writeStringField("run", each.run());
+        json.writeStringField("command", NotUndone.command(List.of(each)));
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+    }
     if (!ended.undone().isEmpty()) {
       json.writeArrayFieldStart("undone");
       for (var host : ended.undone().entrySet()) {

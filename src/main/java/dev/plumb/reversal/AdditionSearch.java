@@ -248,7 +248,7 @@ final class AdditionSearch {
                         RoundTrip.Cause.LATER_PROBES, RunAs.LOGIN, Census.LoginAccount.PROBE));
     Optional<String> key =
         session.target().filter(target -> target.kind() == Target.Kind.SSH).isPresent()
-            ? session.meter().loginKey()
+            ? session.loginKey()
             : Optional.of("");
     switch (login.flatMap(
         account ->

@@ -10,7 +10,6 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.task.EventPublisher;
-import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.project.playbook.Play;
@@ -24,16 +23,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Follows a check or an apply: takes the changes of failed hosts back, and lists leftovers and
- * additions.
+ * Follows a check or an apply: runs the stages around its plays, and lists leftovers and additions.
  */
 public final class Aftercare implements RunFollower {
 
   private final EngineRun run;
-  private final FailureUndo failures;
+  private final Protection protection;
   private final Optional<AdditionSearch> additions;
   private final Consumer<LeftoverSearch> atEnd;
 
@@ -58,9 +55,7 @@ public final class Aftercare implements RunFollower {
    */
   Aftercare(EngineRun run, Optional<AdditionSearch> additions, Consumer<LeftoverSearch> atEnd) {
     this.run = run;
-    this.failures =
-        new FailureUndo(
-            Restorations.of(run), run.options().records(), run.outages(), run::noteUndone);
+    this.protection = new Protection(run);
     this.additions = additions;
     this.atEnd = atEnd;
   }
@@ -148,18 +143,39 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public void beforePlays(List<PlayRun> plays) {
+    if (run.options().records().safe()) {
+      run.shared().tasks().applied().refuseNewerWork();
+      run.shared().tasks().services().dead().start();
+    }
     additions.ifPresent(search -> search.prepare(plays));
   }
 
   @Override
-  public boolean afterBatch(List<PlayRun> plays, List<HostRun> down) {
-    return failures.undoFailed(
-        Stream.concat(plays.getLast().hosts().stream(), down.stream()), plays);
+  public boolean admit(List<PlayRun> plays) {
+    if (isSafeApply()
+        && !plays.isEmpty()
+        && !Preflight.admit(run, plays.getFirst().target().play())) {
+      return false;
+    }
+    protection.begin();
+    return true;
+  }
+
+  private boolean isSafeApply() {
+    return run.options().records().safe() && !run.shared().tasks().mode().check();
   }
 
   @Override
-  public void afterServices(List<PlayRun> plays, List<HostRun> down) {
-    boolean _ = failures.undoFailed(down.stream(), plays);
+  public boolean afterBatch(List<PlayRun> done, List<PlayRun> later) {
+    return protection.afterBatch(done, later);
+  }
+
+  @Override
+  public void afterPlays(List<PlayRun> plays) {
+    protection.afterPlays(plays);
+    if (isSafeApply() && !plays.isEmpty()) {
+      PostponedTasks.verify(run, plays.getLast().target().play());
+    }
   }
 
   @Override
@@ -170,6 +186,6 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public Optional<UndoRecorder.End> endOfLog(Set<HostName> hosts) {
-    return failures.end(hosts);
+    return protection.failures().end(hosts);
   }
 }

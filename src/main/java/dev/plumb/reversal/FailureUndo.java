@@ -7,89 +7,176 @@ import dev.plumb.engine.OutageCheck;
 import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.undo.HostLogs;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.project.playbook.Play;
+import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ends the logs of an apply. With {@code --undo-on-failure} it first takes a failed host's changes
- * back.
- */
+/** Decides which failed hosts a guarded run takes back, does that, and ends the run's logs. */
 final class FailureUndo {
+
+  private final EngineRun run;
   private final Restorations restorations;
   private final TaskContext context;
   private final RecordOptions options;
   private final OutageCheck outages;
-  private final BiConsumer<HostName, List<String>> undone;
-  private final Set<HostName> attempted = new HashSet<>();
+
+  /** The failed hosts for which it has decided. */
+  private final Set<HostName> judged = new HashSet<>();
+
+  /** Those whose undo has begun, each with what that has left. */
+  private final Map<HostName, Set<String>> remaining = new HashMap<>();
+
   private final Set<HostName> restored = new HashSet<>();
+  private final Map<HostName, String> lastUndone = new HashMap<>();
   private @Nullable List<HostRun> failedAtEnd;
 
-  /**
-   * @param undone gets each host with the changes that remain
-   */
-  FailureUndo(
-      Restorations restorations,
-      RecordOptions options,
-      OutageCheck outages,
-      BiConsumer<HostName, List<String>> undone) {
-    this.outages = outages;
-    this.undone = undone;
-    this.restorations = restorations;
-    this.context = restorations.shared().tasks();
-    this.options = options;
+  FailureUndo(EngineRun run) {
+    this.run = run;
+    this.restorations = Restorations.of(run);
+    this.context = run.shared().tasks();
+    this.options = run.options().records();
+    this.outages = run.outages();
   }
 
-  /** Undoes those that have failed, and returns whether no further batch may start. */
-  boolean undoFailed(Stream<HostRun> hosts, List<PlayRun> plays) {
-    if (!options.undoOnFailure()
-        || context.mode().check()
-        || context.interruption().isRequested()) {
-      return false;
+  boolean hasLog(HostRun host) {
+    return !context.undo().references(host.name()).isEmpty();
+  }
+
+  boolean isJudged(HostRun host) {
+    return judged.contains(host.name());
+  }
+
+  boolean isUndone(HostRun host) {
+    return remaining.containsKey(host.name());
+  }
+
+  /** Leaves the failures of some hosts alone, unless they have done harm. */
+  void leave(List<HostRun> hosts) {
+    judged.addAll(EngineRun.names(hosts));
+  }
+
+  private Stream<HostRun> undoable(Collection<HostRun> hosts) {
+    return hosts.stream()
+        .filter(_ -> options.isGuarded() && !context.interruption().isRequested())
+        .filter(host -> host.isFailed() && !isUndone(host));
+  }
+
+  /** Returns the hosts to undo because something that worked before is broken. */
+  List<HostRun> harmful(Collection<HostRun> hosts) {
+    return undoable(hosts)
+        .filter(host -> !host.isUnreachable() && outages.isHarmful(host))
+        .toList();
+  }
+
+  /**
+   * Returns the hosts to undo, and notes why the others keep their changes.
+   *
+   * @param byTask those that have failed before their last task was done
+   */
+  List<HostRun> select(List<HostRun> failed, Set<HostRun> byTask) {
+    List<HostRun> selected = new ArrayList<>(harmful(failed));
+    for (HostRun host :
+        undoable(failed)
+            .filter(each -> judged.add(each.name()) && !selected.contains(each))
+            .toList()) {
+      Optional<String> reason = reasonToKeep(host, byTask.contains(host));
+      if (reason.isPresent()) {
+        keep(host, reason.get());
+      } else {
+        selected.add(host);
+      }
     }
-    List<HostRun> failed =
-        hosts.filter(host -> host.isFailed() && attempted.add(host.name())).toList();
+    return selected;
+  }
+
+  /** Former files must not come to lie beside a change that stays, and what works must not go. */
+  private Optional<String> reasonToKeep(HostRun host, boolean isUnfinished) {
+    if (options.undoOnFailure()) {
+      return Optional.empty();
+    }
+    if (host.isUnreachable()) {
+      return Optional.of("plumb has lost its connection or its lock");
+    }
+    if (!isUnfinished) {
+      return Optional.of("nothing that worked before is broken");
+    }
+    return context
+        .undo()
+        .lasting()
+        .first(host.name())
+        .map(task -> "an undo cannot take back " + task)
+        .or(() -> outages.newService(host.name()).map(service -> "an undo would stop " + service));
+  }
+
+  private void keep(HostRun host, String reason) {
+    if (context.undo().hasState(host.name())) {
+      run.note(
+          new NotUndone(
+              host.name(), context.events().withoutSecrets(reason), context.undo().run().id()));
+    }
+  }
+
+  /** Notes the hosts that an interruption leaves with changes. */
+  void noteInterruption(List<HostRun> hosts) {
+    hosts.stream()
+        .filter(host -> options.isGuarded() && !isUndone(host))
+        .forEach(host -> keep(host, "the run was interrupted"));
+  }
+
+  /**
+   * Takes a run back on some hosts.
+   *
+   * @param earlier empty for the current one
+   * @param plays those that have the handlers
+   * @param last gives its connection to a host that none of them has
+   */
+  void undo(List<HostRun> hosts, Optional<SavedRun> earlier, List<PlayRun> plays, Play last) {
+    for (HostRun host : hosts) {
+      judged.add(host.name());
+      remaining.putIfAbsent(host.name(), new LinkedHashSet<>());
+    }
     List<HostRun> changed =
-        failed.stream().filter(host -> !context.undo().references(host.name()).isEmpty()).toList();
-    Map<HostName, List<String>> remaining = new HashMap<>();
-    if (!changed.isEmpty()) {
+        hosts.stream().filter(host -> earlier.isPresent() || hasLog(host)).toList();
+    if (!changed.isEmpty() && !context.interruption().isRequested()) {
       // Reports print the failure now, and so before the warnings of its undo.
       context.events().publish(new Event.TaskStarted("undo", "undo", Place.NONE));
-      context.gate().lifted(() -> undo(changed, plays, remaining::put));
+      List<Restorations.Work> work =
+          changed.stream()
+              .map(host -> new Restorations.Work(host, lastPlay(host, plays).orElse(last)))
+              .toList();
+      context.gate().lifted(() -> undo(work, earlier, plays));
     }
-    outages.afterUndo(failed, plays.getLast().target().play());
-    remaining.forEach(
-        (host, rest) ->
-            undone.accept(
-                host, Stream.concat(rest.stream(), outages.remaining(host).stream()).toList()));
-    return !changed.isEmpty() || !failed.stream().allMatch(HostRun::isUnreachable);
   }
 
-  private static Play lastPlay(HostRun host, List<PlayRun> plays) {
+  private static Optional<Play> lastPlay(HostRun host, List<PlayRun> plays) {
     return plays.reversed().stream()
-        .filter(each -> each.hosts().contains(host))
+        .filter(each -> EngineRun.names(each.hosts()).contains(host.name()))
         .findFirst()
-        .orElse(plays.getLast())
-        .target()
-        .play();
+        .map(each -> each.target().play());
   }
 
-  private void undo(
-      List<HostRun> hosts, List<PlayRun> plays, BiConsumer<HostName, List<String>> remaining) {
-    SavedRun run = context.undo().run();
+  private void undo(List<Restorations.Work> work, Optional<SavedRun> earlier, List<PlayRun> plays) {
+    SavedRun undone = earlier.orElseGet(context.undo()::run);
+    List<HostRun> hosts = work.stream().map(Restorations.Work::host).toList();
     List<HostName> names =
         EngineRun.names(hosts.stream().filter(host -> !host.isUnreachable()).toList());
     context
@@ -97,33 +184,28 @@ final class FailureUndo {
         .end(of -> Optional.of(UndoRecorder.End.OPEN).filter(_ -> !Collections.disjoint(of, names)))
         .forEach(context.applied()::save);
     List<Runnable> resume = hosts.stream().map(HostRun::suspendFailure).toList();
+    hosts.forEach(host -> host.login().beginAgain());
     context
         .undo()
         .without(
             () -> {
-              UndoPlan plan =
-                  new UndoPlan(
-                      restorations,
-                      run,
-                      hosts.stream()
-                          .map(host -> new Restorations.Work(host, lastPlay(host, plays)))
-                          .toList(),
-                      true);
-              plan.dropUnreachedHandlers();
+              UndoPlan plan = new UndoPlan(restorations, undone, work, earlier.isEmpty());
+              if (earlier.isEmpty()) {
+                plan.dropUnreachedHandlers();
+              }
               plan.run(plays, "");
-              hosts.forEach(host -> remaining.accept(host.name(), plan.remaining(host)));
+              for (HostRun host : hosts) {
+                Set<String> rest =
+                    remaining.computeIfAbsent(host.name(), _ -> new LinkedHashSet<>());
+                rest.remove(UndoPlan.UNFINISHED);
+                rest.addAll(plan.remaining(host));
+              }
               plan.reportRefusals();
             });
     for (HostRun host : hosts) {
-      if (host.isFailed()) {
-        context
-            .events()
-            .warn(
-                Diagnostic.warning(
-                    "Undo unfinished",
-                    Place.NONE,
-                    "%s is not as before the run. To try again:\n    plumb undo %s --limit %s"
-                        .formatted(host.name(), run.id(), host.name())));
+      lastUndone.put(host.name(), undone.id());
+      if (host.isFailed() || context.interruption().isRequested()) {
+        restored.remove(host.name());
       } else {
         restored.add(host.name());
       }
@@ -131,14 +213,75 @@ final class FailureUndo {
     resume.forEach(Runnable::run);
   }
 
+  /** Notes for the summary how far the undo of some hosts has got. */
+  void summarize(List<HostRun> hosts) {
+    for (HostRun host : hosts) {
+      HostName name = host.name();
+      List<String> down = outages.remaining(name);
+      String undone = lastUndone.get(name);
+      if (undone != null && !restored.contains(name) && context.interruption().isRequested()) {
+        run.note(new NotUndone(name, "its undo was interrupted", undone));
+        continue;
+      }
+      if (undone != null) {
+        run.noteUndone(
+            name,
+            Stream.concat(down.stream(), remaining.getOrDefault(name, Set.of()).stream()).toList());
+      }
+      Optional<String> before = down.isEmpty() ? Optional.empty() : failedBefore(host);
+      if (before.isPresent()) {
+        run.note(new NotUndone(name, "an earlier run has failed there", before.get()));
+      } else if (undone != null && !restored.contains(name)) {
+        context
+            .events()
+            .warn(
+                Diagnostic.warning(
+                    "Undo unfinished",
+                    Place.NONE,
+                    "%s is not as before the run. To try again:\n    plumb undo %s --limit %s"
+                        .formatted(name, undone, name)));
+        run.note(new NotUndone(name, "its undo has not finished", undone));
+      }
+    }
+  }
+
+  /**
+   * Returns the run before, if it has failed: this one may have run the handler of its bad file.
+   */
+  private Optional<String> failedBefore(HostRun host) {
+    if (host.isUnreachable() || context.interruption().isRequested()) {
+      return Optional.empty();
+    }
+    SavedRun own = context.undo().run();
+    String first = lastUndone.getOrDefault(host.name(), own.id());
+    try {
+      return new HostLogs(host.session())
+          .all().stream()
+              .filter(
+                  each ->
+                      each.hasState()
+                          && each.run().owner().equals(own.owner())
+                          && each.run().id().compareTo(first) < 0)
+              .max(Comparator.comparing(each -> each.run().id()))
+              .filter(HostLogs.Stored::failed)
+              .map(each -> each.run().id());
+    } catch (UnreachableException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether the undo of some hosts has yet to be done or finished. */
+  boolean needsLog(Set<HostName> hosts) {
+    return hosts.stream().anyMatch(host -> judged.contains(host) && !restored.contains(host));
+  }
+
   /** Returns how to leave a log. One that only this run needed is removed. */
   Optional<UndoRecorder.End> end(Set<HostName> hosts) {
     boolean isNeeded =
         options.keepUndo() > 0
-            || !options.undoOnFailure()
+            || !options.isGuarded()
             || context.interruption().isRequested()
-            || hosts.stream()
-                .anyMatch(host -> attempted.contains(host) && !restored.contains(host));
+            || needsLog(hosts);
     if (!isNeeded) {
       return Optional.of(UndoRecorder.End.DISCARDED);
     }

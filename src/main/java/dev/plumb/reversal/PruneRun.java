@@ -47,6 +47,7 @@ final class PruneRun {
   private final ProjectChecks checks;
   private final Restorations restorations;
   private final TaskContext context;
+  private final Protection protection;
   private final Set<String> markers = new HashSet<>();
 
   /** The hosts with removals that are neither verified nor taken back. */
@@ -61,6 +62,7 @@ final class PruneRun {
     this.checks = checks;
     this.restorations = Restorations.of(run);
     this.context = restorations.shared().tasks();
+    this.protection = new Protection(run);
   }
 
   /**
@@ -151,6 +153,9 @@ final class PruneRun {
   private Optional<UndoRecorder.End> endOfLog(Set<HostName> hosts) {
     boolean isNeeded =
         !Collections.disjoint(unverified, hosts)
+            || (options.isGuarded()
+                && !Collections.disjoint(pruned, hosts)
+                && (context.interruption().isRequested() || protection.failures().needsLog(hosts)))
             || (options.keepUndo() > 0 && !Collections.disjoint(pruned, hosts));
     return Optional.of(isNeeded ? UndoRecorder.End.FINISHED : UndoRecorder.End.DISCARDED);
   }
@@ -195,6 +200,10 @@ final class PruneRun {
       restorations.run(TASK, planned, check.plays());
     } else if (count > 0 && !prune.confirms().test(count)) {
       context.interruption().request();
+    } else if (count > 0) {
+      protection.begin();
+      remove(hosts, check);
+      protection.afterRestorations(planned, check.plays());
     } else {
       remove(hosts, check);
     }

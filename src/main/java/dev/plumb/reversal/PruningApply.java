@@ -12,11 +12,13 @@ import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.value.HostName;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** An apply, and then a prune of the hosts that it has finished. Reports get them as one run. */
 public final class PruningApply implements RunExecutor {
@@ -67,7 +69,15 @@ public final class PruningApply implements RunExecutor {
               });
       if (!applied.interrupted() && !unfinished.containsAll(applied.hosts().keySet())) {
         inventory.forgetAdditions();
-        RunOptions own = options.with(new RecordOptions(options.records().keepUndo(), false, true));
+        RecordOptions records = options.records();
+        RunOptions own =
+            options.with(
+                new RecordOptions(
+                    records.keepUndo(),
+                    records.undoOnFailure(),
+                    records.safe(),
+                    true,
+                    Optional.empty()));
         ended =
             merged(
                 applied,
@@ -77,6 +87,7 @@ public final class PruningApply implements RunExecutor {
                     own.without(unfinished),
                     RunHooks.NONE
                         .recording(hooks.checkout().orElseThrow())
+                        .withHealth(hooks.health())
                         .withTraces(hooks.traces())));
       }
     } finally {
@@ -105,14 +116,17 @@ public final class PruningApply implements RunExecutor {
                             one.unreachable() || other.unreachable(),
                             one.locked() || other.locked(),
                             one.roundTrips() + other.roundTrips())));
+    SortedMap<HostName, List<String>> undone = new TreeMap<>(applied.undone());
+    undone.putAll(pruned.undone());
     return new Event.RunEnded(
         hosts,
         applied.duration().plus(pruned.duration()),
         pruned.interrupted(),
         applied.stopped(),
         applied.notAttempted(),
-        applied.undone(),
-        applied.outages());
+        undone,
+        Stream.concat(applied.notUndone().stream(), pruned.notUndone().stream()).toList(),
+        Stream.concat(applied.outages().stream(), pruned.outages().stream()).toList());
   }
 
   @Override

@@ -43,6 +43,8 @@ import java.util.stream.Stream;
 
 /** What the logs of a run ask of some hosts, and what stands in the way. */
 final class UndoPlan {
+  static final String UNFINISHED = "what the undo did not finish";
+
   private static final String TASK = "undo";
   private static final String IMPOSSIBLE = "Cannot be undone";
 
@@ -269,9 +271,19 @@ final class UndoPlan {
     refusals.getOrDefault(host.name(), List.of()).forEach(call -> all.add(call.item().describe()));
     all.addAll(directories.getOrDefault(host.name(), List.of()));
     if (host.isFailed()) {
-      all.add("what the undo did not finish");
+      all.add(UNFINISHED);
     }
     return all.stream().map(context.events()::withoutSecrets).toList();
+  }
+
+  /** Returns the users who have a log on each host. */
+  List<DriftTracker.Owner> owners() {
+    return work.stream()
+        .flatMap(
+            each ->
+                logs.getOrDefault(each.host().name(), Map.of()).keySet().stream()
+                    .map(as -> new DriftTracker.Owner(each.host().session(), as)))
+        .toList();
   }
 
   boolean hasHandlers() {

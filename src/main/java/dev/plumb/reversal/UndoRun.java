@@ -77,6 +77,8 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
             plan.refuseHandlers(obstacle.get());
             return;
           }
+          Protection protection = new Protection(run);
+          protection.begin();
           plan.run(plays, undo.partial() ? "" : "\nThe undo needs --partial.");
           finished.set(
               !context().interruption().isRequested()
@@ -87,6 +89,10 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                     work,
                     each -> context().undo().resume(each.host().name(), each.host().session()));
           }
+          if (finished.get() && !isCheck) {
+            plan.owners().forEach(owner -> protection.withdraw(undo.run(), owner));
+          }
+          protection.afterRestorations(work, plays);
           plan.reportRefusals();
           warnOfFailedRuns(undo.failedBefore());
         },

@@ -50,6 +50,11 @@ public interface HostConnection {
   /** Returns whether the host answers; if not, the connection is aborted. Any thread may ask. */
   boolean answers();
 
+  /** See {@link RemoteHost#hasTypedLogin}. */
+  default boolean hasTypedLogin() {
+    return false;
+  }
+
   /** See {@link RemoteHost#loginKey}. */
   default Optional<String> loginKey() {
     return Optional.empty();

@@ -496,6 +496,11 @@ public class ShellHost implements RemoteHost {
   }
 
   @Override
+  public boolean hasTypedLogin() {
+    return link.hasTypedLogin();
+  }
+
+  @Override
   public Optional<String> loginKey() {
     return link.loginKey();
   }

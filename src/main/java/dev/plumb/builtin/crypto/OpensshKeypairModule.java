@@ -18,6 +18,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.GeneratesKey;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -79,7 +80,8 @@ public final class OpensshKeypairModule
               doc = "Accepted for Ansible compatibility; ignored: ssh-keygen makes the keys.",
               example = "opensshbin")
           Optional<String> backend,
-      @Canonical.Added @Canonical.Omitted Language language) {
+      @Canonical.Added @Canonical.Omitted Language language)
+      implements GeneratesKey {
 
     boolean setsPublicMode() {
       return access.mode().isPresent() && AnsibleRule.MODE_OF_PUBLIC_KEY.appliesTo(language);

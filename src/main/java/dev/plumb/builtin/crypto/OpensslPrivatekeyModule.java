@@ -22,6 +22,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.GeneratesKey;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -118,7 +119,7 @@ public final class OpensslPrivatekeyModule
       Permissions access,
       WriteOptions write,
       FileLabels labels)
-      implements LabelledModule.Labelled {
+      implements LabelledModule.Labelled, GeneratesKey {
 
     Spec {
       if ((type == KeyType.ECC) != curve.isPresent()) {

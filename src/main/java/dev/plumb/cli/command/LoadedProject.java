@@ -15,6 +15,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.Prompter;
+import dev.plumb.process.warm.KeptHosts;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
@@ -83,7 +84,7 @@ record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInvent
         options.hosts(),
         project.inventory,
         environment,
-        connected -> command.applyAsInt(project.in(connected)));
+        connected -> KeptHosts.during(connected, shared -> command.applyAsInt(project.in(shared))));
   }
 
   private LoadedProject in(ProcessEnvironment environment) {
@@ -114,7 +115,11 @@ record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInvent
 
   /** Returns a play without tasks for all hosts within the limit. */
   Play allHosts() {
-    return SingleTask.playbook(runner.hosts().run().limit().orElse("all"), "all hosts", List.of())
+    return SingleTask.playbook(
+            runner.hosts().run().limit().orElse("all"),
+            "all hosts",
+            List.of(),
+            runner.hosts().project().language())
         .plays()
         .getFirst();
   }

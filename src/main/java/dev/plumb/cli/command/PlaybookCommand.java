@@ -27,6 +27,7 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ParallelRead;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.warm.KeptHosts;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.PlaybookLoader;
@@ -298,8 +299,8 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
             });
   }
 
-  private static void declareSafe(CommandSpec spec) {
-    Flags.flag(spec, "Validate first, and undo a host whose task or service fails.", "--safe");
+  static void declareSafe(CommandSpec spec) {
+    Flags.flag(spec, "Validate first, and undo a host on which something stops working.", "--safe");
     Flags.flag(spec, "Override --safe and its setting.", "--no-safe");
   }
 
@@ -331,7 +332,12 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
-    return run(options, environment, _ -> List.of());
+    boolean hasSeveralRuns =
+        options.hosts().words().contains(PRUNE)
+            || options.plan().filter(PlanUse.Apply.class::isInstance).isPresent();
+    return hasSeveralRuns
+        ? KeptHosts.during(environment, shared -> run(options, shared, _ -> List.of()))
+        : run(options, environment, _ -> List.of());
   }
 
   /**

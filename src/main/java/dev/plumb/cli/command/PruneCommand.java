@@ -41,6 +41,7 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
     Flags.values(
         spec, "PATTERN", "Also remove these accounts, packages or doubtful leftovers.", "--also");
     Flags.values(spec, "PATTERN", "Keep these leftovers, and no longer list them.", "--forget");
+    PlaybookCommand.declareSafe(spec);
     HostOptions.declare(spec);
     HostOptions.declareFleet(spec);
     PlaybookCommand.declareTags(spec);

@@ -38,6 +38,7 @@ final class StarterProject {
     files.add("plumb.yml", read("project/plumb.yml", ROLE) + projectSetting(directory));
     files.add("inventory/hosts.yml", read("project/inventory/hosts.yml", ROLE));
     files.add("site.yml", schemaHint("") + read("project/site.yml", ROLE));
+    files.add("health.yml", schemaHint("") + read("project/health.yml", ROLE));
     files.add(SCHEMA, JsonWriter.readable(schema) + "\n");
     if (withGitignore) {
       files.add(GITIGNORE, read("project/gitignore", ROLE));

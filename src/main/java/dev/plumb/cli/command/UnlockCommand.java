@@ -85,7 +85,9 @@ public final class UnlockCommand implements Subcommand<UnlockCommand.Options> {
             .tasks();
     return new PlaybookRunner(options.hosts(), options.reporting(), false, modules, environment)
         .run(
-            List.of(SingleTask.playbook(options.pattern(), "unlock", tasks)),
+            List.of(
+                SingleTask.playbook(
+                    options.pattern(), "unlock", tasks, options.hosts().project().language())),
             Inventories.load(options.hosts(), options.pattern(), environment));
   }
 

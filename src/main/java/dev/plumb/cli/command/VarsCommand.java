@@ -76,7 +76,9 @@ public final class VarsCommand implements Subcommand<VarsCommand.Options> {
             .variables(
                 matched.getFirst(),
                 project.playbooks().isEmpty()
-                    ? List.of(SingleTask.playbook(options.host(), "", List.of()))
+                    ? List.of(
+                        SingleTask.playbook(
+                            options.host(), "", List.of(), hosts.project().language()))
                     : project.playbooks(),
                 project.inventory(),
                 hosts.run());

@@ -99,6 +99,8 @@ public final class Reference {
   /** The settings that are not the default of an option. */
   private static final Map<String, String> OTHER_SETTINGS =
       Map.of(
+          ProjectSettings.HEALTH,
+          "Playbook that only reads. Each of its tasks that passes before a change must pass afterwards.",
           "modules",
           "Directories of YAML modules, and jars of Java modules.",
           ProjectSettings.PROJECT,

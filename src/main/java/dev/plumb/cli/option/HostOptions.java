@@ -292,7 +292,7 @@ public record HostOptions(
     }
     boolean safe =
         mode == Mode.APPLY && Flags.has(given, "--safe") && !Flags.has(given, "--no-safe");
-    boolean undoes = safe || Flags.has(given, "--undo-on-failure");
+    boolean undoes = Flags.has(given, "--undo-on-failure");
     // Tasks that are left out may also set the variables of the others.
     boolean hasAllTasks =
         given.commandSpec().findOption("--tags") != null

@@ -61,8 +61,12 @@ public final class ProjectSettings {
   /** Not an option: the name by which hosts know the project. */
   public static final String PROJECT = "project";
 
+  /** Not an option: the playbook that asks hosts whether they work. */
+  public static final String HEALTH = "health";
+
   /** The settings that name files which plumb may run. */
-  private static final Set<String> PROGRAMS = Set.of("inventory", "vault_password_file", MODULES);
+  private static final Set<String> PROGRAMS =
+      Set.of("inventory", "vault_password_file", MODULES, HEALTH);
 
   /** In Ansible, these options add to their settings instead of replacing them. */
   private static final Set<String> ADDED_TO_SETTINGS =
@@ -141,6 +145,36 @@ public final class ProjectSettings {
     return name.map(Value::toString);
   }
 
+  /** Returns the health playbook. A missing file is a warning: it must not stop a repair. */
+  public static Optional<Path> health(ProcessEnvironment environment) {
+    Optional<Value> given = read(environment, new ArrayList<>()).flatMap(all -> all.get(HEALTH));
+    if (given.isEmpty() || given.get() instanceof Value.Null) {
+      return Optional.empty();
+    }
+    if (!(given.get() instanceof Value.Text name) || name.text().isBlank()) {
+      throw new BadInputException(
+          "Invalid setting",
+          given.get().place(),
+          "\"health\" must name one playbook, such as health.yml.");
+    }
+    Path file = environment.workingDirectory().resolve(name.text());
+    if (Files.isRegularFile(file)) {
+      // The working directory of the process is another one only in tests, and in a warm run.
+      return Optional.of(
+          environment.workingDirectory().toAbsolutePath().equals(Path.of("").toAbsolutePath())
+              ? Path.of(name.text())
+              : file);
+    }
+    environment.printProblems(
+        List.of(
+            Diagnostic.warning(
+                "Health not checked",
+                name.place(),
+                "The file %s does not exist. Write it, or remove the setting."
+                    .formatted(name.text()))));
+    return Optional.empty();
+  }
+
   /** Returns whether a setting is true. */
   public static boolean isOn(String setting, ProcessEnvironment environment) {
     return read(environment, new ArrayList<>()).flatMap(all -> all.get(setting)).orElse(null)
@@ -151,6 +185,7 @@ public final class ProjectSettings {
   /** Returns the names of all settings. */
   public static List<String> names() {
     List<String> names = new ArrayList<>(OPTIONS.keySet());
+    names.add(HEALTH);
     names.add(MODULES);
     names.add(PROJECT);
     return names;

@@ -45,7 +45,9 @@ public final class RetryFile {
         return Optional.empty();
       }
       Files.write(ProjectDirectory.create("", environment).resolve("retry"), unfinished);
-      return Optional.of("To continue with the unfinished hosts only:\n    --limit @" + FILE);
+      // A run ends with one piece of advice.
+      return Optional.of("To continue with the unfinished hosts only: --limit @" + FILE)
+          .filter(_ -> ended.notUndone().isEmpty());
     } catch (IOException _) {
       // The run counts more than this file, and its recap names the hosts.
       return Optional.empty();

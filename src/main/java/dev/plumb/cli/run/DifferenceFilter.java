@@ -143,13 +143,6 @@ final class DifferenceFilter implements EventSink {
                       counts.locked(),
                       counts.roundTrips());
                 }));
-    return new Event.RunEnded(
-        hosts,
-        ended.duration(),
-        ended.interrupted(),
-        ended.stopped(),
-        ended.notAttempted(),
-        ended.undone(),
-        ended.outages());
+    return ended.withHosts(hosts);
   }
 }

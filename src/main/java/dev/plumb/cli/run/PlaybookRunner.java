@@ -2,11 +2,13 @@ package dev.plumb.cli.run;
 
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.HostOptions.Fleet;
+import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RetryFile;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunHooks;
+import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.module.ModuleRegistry;
@@ -23,6 +25,7 @@ import dev.plumb.reversal.Reversal;
 import dev.plumb.reversal.Reversals;
 import dev.plumb.tool.history.LateQuestions;
 import dev.plumb.tool.history.RunRecorder;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -205,6 +208,7 @@ public record PlaybookRunner(
           hooks
               .accepting(accepts)
               .recording(Wiring.checkout(playbooks, hosts, environment))
+              .withHealth(health(playbooks))
               .withTraces(reports.traces());
       try (InterruptHandler _ = InterruptHandler.listen(interrupt, reports::note)) {
         Event.RunEnded ended =
@@ -221,6 +225,36 @@ public record PlaybookRunner(
         return ExitStatus.of(ended, hosts.run().mode()).number();
       }
     }
+  }
+
+  /** Returns the health playbook, for a command that changes hosts by other playbooks. */
+  private List<Playbook> health(List<Playbook> playbooks) {
+    if (hosts.run().mode() == RunOptions.Mode.CHECK
+        || hosts.words().contains("--no-safe")
+        || playbooks.stream().allMatch(each -> each.file().equals(SingleTask.FILE))) {
+      return List.of();
+    }
+    List<Path> files =
+        ProjectSettings.health(environment).stream()
+            .filter(
+                file ->
+                    playbooks.stream()
+                        .noneMatch(
+                            each ->
+                                Path.of(each.file())
+                                    .toAbsolutePath()
+                                    .normalize()
+                                    .equals(file.toAbsolutePath().normalize())))
+            .toList();
+    return files.isEmpty()
+        ? List.of()
+        : Wiring.playbooks(
+            files,
+            modules,
+            hosts.vault(),
+            hosts.project(),
+            hosts.run().extraVars(),
+            new LocalControllerAccess(environment, hosts.vault()));
   }
 
   /** Runs the playbooks without any report. */

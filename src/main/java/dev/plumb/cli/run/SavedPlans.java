@@ -3,6 +3,7 @@ package dev.plumb.cli.run;
 import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
@@ -81,8 +82,15 @@ public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
     ModuleRegistry modules = new ModuleRegistry(List.of(new SetupModule(), module));
     String pattern = hosts.stream().map(HostName::value).collect(Collectors.joining(","));
     Playbook playbook =
-        SingleTask.playbook(
-            pattern, module.info().name(), arguments, modules, Language.FREEMARKER, "");
-    return runner.with(modules).runSilently(List.of(playbook), inventory, recorder, RunHooks.NONE);
+        SingleTask.playbook(pattern, module.info().name(), arguments, modules, language(), "");
+    return runner
+        .with(modules)
+        .with(runner.hosts().with(options().with(RecordOptions.NONE)))
+        .runSilently(List.of(playbook), inventory, recorder, RunHooks.NONE);
+  }
+
+  @Override
+  public Language language() {
+    return runner.hosts().project().language();
   }
 }

@@ -19,6 +19,8 @@ import java.util.Set;
 /** A task without a playbook. */
 public final class SingleTask {
 
+  static final String FILE = "command line";
+
   private SingleTask() {}
 
   /** Builds a playbook of one play with one task. */
@@ -50,9 +52,12 @@ public final class SingleTask {
   }
 
   /** Builds a playbook of one play for a pattern of the command line. */
-  public static Playbook playbook(String pattern, String name, List<Task> tasks) {
+  public static Playbook playbook(
+      String pattern, String name, List<Task> tasks, Language language) {
     return playbook(
-        written(pattern, new SourceText(SourceText.COMMAND_LINE, pattern), 0), name, tasks);
+        written(pattern, new SourceText(SourceText.COMMAND_LINE, pattern).in(language), 0),
+        name,
+        tasks);
   }
 
   private static Playbook playbook(Value hosts, String name, List<Task> tasks) {
@@ -71,7 +76,7 @@ public final class SingleTask {
             tasks,
             List.of(),
             Optional.empty());
-    return new Playbook("command line", List.of(play));
+    return new Playbook(FILE, List.of(play));
   }
 
   private static Value written(String text, SourceText line, int offset) {

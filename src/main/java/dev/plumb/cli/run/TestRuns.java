@@ -4,6 +4,8 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.hook.CallObserver;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.LiveInventory;
@@ -11,7 +13,6 @@ import dev.plumb.project.playbook.Playbook;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
 import dev.plumb.tool.history.GitCheckout;
-import dev.plumb.tool.roletest.RunLog;
 import dev.plumb.tool.roletest.TestBed;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,19 +53,19 @@ public final class TestRuns {
       List<String> sources, List<Path> project, Function<Target, TestBed.Consent> consent) {
     return new TestBed() {
       @Override
-      public void run(List<Playbook> playbooks, Mode mode, RunLog log) {
+      public void run(List<Playbook> playbooks, Mode mode, CallObserver calls, EventSink events) {
         // Anew for each run: tasks can add hosts and groups.
         LiveInventory inventory =
             Inventories.load(
                 sources, Inventories.DEFAULT, project, hosts.vault(), hosts.project(), environment);
-        Engine engine = Wiring.engine(modules, log, environment, hosts.vault(), hosts.project());
+        Engine engine = Wiring.engine(modules, events, environment, hosts.vault(), hosts.project());
         running = Optional.of(engine);
         if (!interrupted) {
           engine.run(
               playbooks,
               inventory,
               hosts.run().in(mode),
-              RunHooks.NONE.observing(log).recording(new GitCheckout(playbooks, environment)));
+              RunHooks.NONE.observing(calls).recording(new GitCheckout(playbooks, environment)));
         }
       }
 

@@ -32,6 +32,7 @@ import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -412,6 +413,19 @@ public final class DriftTracker {
 
   public void save(Owner owner, List<Step> more) {
     writer(owner).save(this::author, more);
+  }
+
+  /** Returns the logs of unfinished runs, as far as this run has read the records beside them. */
+  public Map<Owner, List<String>> due(Set<HostName> hosts) {
+    Map<Owner, List<String>> found = new HashMap<>();
+    records.forEach(
+        (owner, writer) -> {
+          if (owner.session().target().filter(to -> hosts.contains(to.host())).isPresent()
+              && !writer.due().isEmpty()) {
+            found.put(owner, writer.due());
+          }
+        });
+    return found;
   }
 
   public Ownership ownership() {

@@ -1,6 +1,8 @@
 package dev.plumb.engine.drift;
 
 import dev.plumb.state.Reading;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 final class RecordReading {
   /** In bytes. A smaller file is not worth a process. */
   private static final int COMPACT_ABOVE = 16 * 1024;
+
+  private static final String DUE = "\n== due ";
 
   private final Reading<?> reading;
   private @Nullable RecordDirectory stored;
@@ -25,6 +29,16 @@ final class RecordReading {
   /** Returns the line that names its directory; empty if it is unreadable. */
   Optional<String> heading() {
     return text().lines().findFirst();
+  }
+
+  /** Returns the logs for an undo whose runs have not compared the host yet. */
+  List<String> due() {
+    List<String> names = new ArrayList<>();
+    String text = text();
+    for (int at = text.indexOf(DUE); at >= 0; at = text.indexOf(DUE, at + 1)) {
+      names.add(text.substring(at + DUE.length()).lines().findFirst().orElse(""));
+    }
+    return names;
   }
 
   synchronized RecordDirectory stored() {

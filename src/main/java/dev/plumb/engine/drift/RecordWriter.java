@@ -56,6 +56,11 @@ final class RecordWriter {
     return snapshot().stored();
   }
 
+  /** Returns {@link RecordReading#due}, and sends no request for it. */
+  synchronized List<String> due() {
+    return snapshot == null ? List.of() : snapshot.due();
+  }
+
   private synchronized RecordReading snapshot() {
     if (snapshot == null) {
       RecordReader.Found found = reader.read(session, as);

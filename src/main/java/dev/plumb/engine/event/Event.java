@@ -84,6 +84,7 @@ public sealed interface Event {
       List<HostName> stopped,
       List<HostName> notAttempted,
       SortedMap<HostName, List<String>> undone,
+      List<NotUndone> notUndone,
       List<Outage> outages)
       implements Event {
 
@@ -99,11 +100,17 @@ public sealed interface Event {
         boolean interrupted,
         List<HostName> stopped,
         List<HostName> notAttempted) {
-      this(hosts, took, interrupted, stopped, notAttempted, new TreeMap<>(), List.of());
+      this(hosts, took, interrupted, stopped, notAttempted, new TreeMap<>(), List.of(), List.of());
     }
 
     public RunEnded with(List<Outage> others) {
-      return new RunEnded(hosts, duration, interrupted, stopped, notAttempted, undone, others);
+      return new RunEnded(
+          hosts, duration, interrupted, stopped, notAttempted, undone, notUndone, others);
+    }
+
+    public RunEnded withHosts(SortedMap<HostName, HostSummary> others) {
+      return new RunEnded(
+          others, duration, interrupted, stopped, notAttempted, undone, notUndone, outages);
     }
 
     /** A run that finished on every host that did not fail. */

@@ -7,12 +7,15 @@ import java.util.Locale;
 /**
  * A service that an apply has left down, at least until its undo. Secrets are already masked.
  *
- * @param service the name of a unit, or {@code container NAME}
+ * @param service the name of a unit, {@code container NAME}, {@code health check "TASK"} or {@link
+ *     #LOGIN}
  * @param problem an error if it has failed the host, otherwise a warning
- * @param command starts the service again
+ * @param command starts the service again; empty for what is no service
  */
 public record Outage(
     HostName host, String service, State state, Diagnostic problem, String command) {
+
+  public static final String LOGIN = "the login";
 
   /** How the run has left the service. */
   public enum State {
@@ -50,9 +53,13 @@ public record Outage(
             service,
             host,
             switch (state) {
-              case DOWN -> "is down. Remove the cause, then run there: " + command;
+              case DOWN ->
+                  command.isEmpty()
+                      ? "fails."
+                      : "is down. Remove the cause, then run there: " + command;
               case ALREADY_DOWN -> "is down, as before the run.";
-              case BACK -> "went down, and runs again.";
+              case BACK ->
+                  command.isEmpty() ? "failed, and works again." : "went down, and runs again.";
               case WITHDRAWN -> "did not keep running, and is stopped as before the run.";
             });
   }

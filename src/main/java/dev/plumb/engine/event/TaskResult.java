@@ -93,6 +93,14 @@ public record TaskResult(
     return excuse != Excuse.NONE;
   }
 
+  /** Returns whether it has ended the run on its host. */
+  public boolean isFailure() {
+    return switch (status) {
+      case FAILED, REFUSED, UNREACHABLE, LOCKED -> !ignored();
+      case OK, CHANGED, UNKNOWN, SKIPPED -> false;
+    };
+  }
+
   /** Returns the same result with an excuse for the failure. */
   public TaskResult with(Excuse other) {
     return new TaskResult(

@@ -4,7 +4,6 @@ import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
-import dev.plumb.engine.session.ResumableStep;
 import dev.plumb.module.internal.RestorableFirewall;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -24,18 +23,6 @@ import java.util.UUID;
  * host does.
  */
 final class FirewallTrials {
-
-  /** Its answer also makes a new packet filter track the connection. */
-  private static final String AWAIT =
-      """
-      # wait for the change in
-      for _ in $(seq 600); do
-        [ ! -e "$1/made" ] && [ ! -e "$1/failed" ] && sleep 1 || break
-      done
-      """;
-
-  private static final String CONFIRM =
-      "\"$@\" || { [ $? = %d ] && \"$@\"; }".formatted(Step.Reconnect.AGAIN);
 
   private static final String START =
       """
@@ -114,18 +101,7 @@ final class FirewallTrials {
             Command.shell(
                     START, WATCH.text(), name, firewall.admitsScript(), firewall.restoreScript())
                 .withInput(settings)));
-    for (Step step : steps) {
-      if (step instanceof Step.Reconnect(Command confirm, _, _)) {
-        all.add(new Step.Run(Command.shell(AWAIT, confirm.words().getLast())));
-        all.add(
-            ResumableStep.of(
-                new Step.Run(
-                    Command.shell(CONFIRM, confirm.words().toArray(String[]::new))
-                        .withTitle(confirm.toString()))));
-      } else {
-        all.add(step);
-      }
-    }
+    all.addAll(Trials.onSameConnection(steps));
     return all;
   }
 }

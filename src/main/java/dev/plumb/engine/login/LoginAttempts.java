@@ -1,16 +1,19 @@
 package dev.plumb.engine.login;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.ssh.LoginRejection;
+import dev.plumb.remote.ssh.SshDirective;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Tries logins until one works. A rejected one is not repeated: sshd and fail2ban count those. */
@@ -21,6 +24,13 @@ final class LoginAttempts {
 
   /** A login, and the user that it must be able to become. */
   record PossibleLogin(Target target, RunAs as) {
+
+    /** Returns the same login, which fails where it would ask the user. */
+    PossibleLogin unattended() {
+      List<SshDirective> options = new ArrayList<>(target.login().options());
+      options.addFirst(SshDirective.parse("BatchMode yes", Place.NONE));
+      return with(target.login().port(), target.login().user(), as, options);
+    }
 
     PossibleLogin onPort(Optional<Integer> port) {
       return with(port.or(target.login()::port), target.login().user(), as);
@@ -34,6 +44,14 @@ final class LoginAttempts {
     }
 
     private PossibleLogin with(Optional<Integer> port, Optional<String> user, RunAs become) {
+      return with(port, user, become, target.login().options());
+    }
+
+    private PossibleLogin with(
+        Optional<Integer> port,
+        Optional<String> user,
+        RunAs become,
+        List<SshDirective> directives) {
       LoginOptions old = target.login();
       LoginOptions options =
           new LoginOptions(
@@ -45,7 +63,7 @@ final class LoginAttempts {
               old.knownHosts(),
               old.hostKeys(),
               old.connectTimeout(),
-              old.options());
+              directives);
       return new PossibleLogin(
           new Target(target.host(), target.kind(), target.address(), options, target.become()),
           become);
@@ -74,24 +92,36 @@ final class LoginAttempts {
 
   /** Returns the first login that works. */
   Optional<PossibleLogin> first(List<PossibleLogin> logins) {
-    List<PossibleLogin> open = new ArrayList<>(logins.stream().distinct().toList());
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     for (int pause = 1; ; pause = Math.min(pause * 3, 9)) {
-      for (PossibleLogin login : open) {
-        if (!isRejected(login)) {
-          Optional<String> failure = sessions.tryLogin(login.target(), login.as());
-          if (failure.isEmpty()) {
-            return Optional.of(login);
-          }
-          failures.put(login, failure.get());
-        }
-      }
-      open.removeIf(this::isRejected);
-      if (open.isEmpty() || System.nanoTime() > deadline) {
-        return Optional.empty();
+      Optional<PossibleLogin> working = once(logins);
+      if (working.isPresent() || areRejected(logins) || System.nanoTime() > deadline) {
+        return working;
       }
       sessions.pause(Duration.ofSeconds(pause));
     }
+  }
+
+  /** Returns the first login that works at the first attempt. */
+  Optional<PossibleLogin> once(List<PossibleLogin> logins) {
+    for (PossibleLogin login : logins.stream().distinct().toList()) {
+      if (!isRejected(login)) {
+        Optional<String> failure = sessions.tryLogin(login.target(), login.as());
+        if (failure.isEmpty()) {
+          return Optional.of(login);
+        }
+        failures.put(login, failure.get());
+      }
+    }
+    return Optional.empty();
+  }
+
+  boolean areRejected(List<PossibleLogin> logins) {
+    return logins.stream().allMatch(this::isRejected);
+  }
+
+  boolean hasFailure(Predicate<String> summary) {
+    return failures.values().stream().anyMatch(summary);
   }
 
   /** Tries a login once; returns whether sshd accepts it, but it cannot become its user. */

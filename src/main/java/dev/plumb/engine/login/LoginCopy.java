@@ -38,6 +38,11 @@ final class LoginCopy {
     return bytes;
   }
 
+  /** Returns whether the login depends on the file with an absolute path. */
+  boolean has(String path) {
+    return files.utf8().lines().anyMatch(line -> line.endsWith(" " + path.substring(1)));
+  }
+
   boolean isSameAs(LoginCopy other) {
     return account.equals(other.account) && hasFilesOf(other);
   }

@@ -8,6 +8,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.module.Footprint;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.RestorableFirewall;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Copies the {@link LoginFiles} of a host before a run changes them. At the end of the run, it
@@ -53,6 +55,8 @@ public final class LoginGuard {
   /** With root's, more rejected logins would reach the threshold of sshd's penalties. */
   private static final int MAX_OTHER_USERS = 2;
 
+  private final NewLogin newLogin = new NewLogin();
+  private boolean isConfirmed;
   private Optional<Backup> backup = Optional.empty();
   private Optional<FirewallTrials> firewall = Optional.empty();
   private Optional<Play> play = Optional.empty();
@@ -74,6 +78,13 @@ public final class LoginGuard {
 
   /** Must be called before steps run. Returns a warning if they are not protected. */
   public Optional<Diagnostic> before(HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
+    if (!steps.stream().allMatch(Step::leavesHostUnchanged)) {
+      newLogin.before(call);
+    }
+    if (call.instance().task().has(ModuleTrait.STOPS_HOST)
+        && steps.stream().noneMatch(Step.Reconnect.class::isInstance)) {
+      newLogin.settle(Optional.empty());
+    }
     if (disabled
         || session.isLocal()
         || call.instance().task().neverChanges()
@@ -84,6 +95,24 @@ public final class LoginGuard {
     changesFiles = true;
     disabled = call.instance().task().inherited().options().allowLockout();
     return disabled || hasBackup(session) ? Optional.empty() : save(session, call);
+  }
+
+  public NewLogin newLogin() {
+    return newLogin;
+  }
+
+  /** Lets an undo, which may end a login that has been confirmed, begin with a new copy. */
+  public void beginAgain() {
+    if (isConfirmed) {
+      isConfirmed = false;
+      backup = Optional.empty();
+      firewall = Optional.empty();
+      earlyRefusal = Optional.empty();
+      earlyWarning = Optional.empty();
+      changesFiles = false;
+      isFirewallLost = false;
+      blamesFirewall = false;
+    }
   }
 
   private boolean hasBackup(HostSession session) {
@@ -148,6 +177,11 @@ public final class LoginGuard {
    */
   public List<Step> adopt(
       HostSessions sessions, HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
+    if (!disabled
+        && hasBackup(session)
+        && Trials.keepKey(steps, backup.orElseThrow().files(), session.loginKey())) {
+      return Trials.onSameConnection(steps);
+    }
     if ((disabled && firewall.isEmpty())
         || session.isLocal()
         || !(call.spec() instanceof RestorableFirewall settings)
@@ -264,6 +298,9 @@ public final class LoginGuard {
    * that works, or has lost the connection over which the files could be restored.
    */
   public boolean needsConfirmation(boolean unreachable) {
+    if (isConfirmed) {
+      return false;
+    }
     if (earlyRefusal.isPresent()) {
       return true;
     }
@@ -294,6 +331,7 @@ public final class LoginGuard {
    * @throws UnreachableException if the host accepts no login even with the old files
    */
   public Optional<Diagnostic> confirm(HostSessions sessions, Consumer<Diagnostic> warn) {
+    isConfirmed = true;
     earlyWarning.ifPresent(warn);
     Optional<Diagnostic> problem =
         (disabled || earlyWarning.isPresent()) && firewall.isEmpty()
@@ -325,6 +363,9 @@ public final class LoginGuard {
     }
     SshdSettings sshd = sshd(saved, keyOwners);
     Optional<PossibleLogin> working = attempts.first(candidates(saved, declared, sshd));
+    if (working.isPresent() || lacksOnlyNewPassword(saved, attempts)) {
+      newLogin.settle(working);
+    }
     if (working.filter(declared::equals).isEmpty() && lacksOnlyNewPassword(saved, attempts)) {
       endTrials(saved.session());
       warn.accept(
@@ -463,8 +504,12 @@ public final class LoginGuard {
         .exitedWithZero();
   }
 
-  private static boolean logsIn(HostSessions sessions, Backup saved) {
-    return new LoginAttempts(sessions).first(List.of(saved.login())).isPresent();
+  private boolean logsIn(HostSessions sessions, Backup saved) {
+    Optional<PossibleLogin> working =
+        new LoginAttempts(sessions)
+            .first(Stream.concat(newLogin.working().stream(), Stream.of(saved.login())).toList());
+    working.ifPresent(_ -> newLogin.settle(working));
+    return working.isPresent();
   }
 
   private static Diagnostic notConfirmed(String what, String port) {

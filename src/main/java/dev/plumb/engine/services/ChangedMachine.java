@@ -65,6 +65,9 @@ public final class ChangedMachine {
   /** The titles of the services that ran at the last comparison. */
   private final Set<String> running = new HashSet<>();
 
+  /** Those among them that a task has asked to run. */
+  private final Set<String> started = new HashSet<>();
+
   ChangedMachine(HostName name, HostSession session, BooleanSupplier hasHiddenContent) {
     this.name = name;
     this.hasHiddenContent = hasHiddenContent;
@@ -80,11 +83,11 @@ public final class ChangedMachine {
     return List.copyOf(changers);
   }
 
-  /** Returns the step that lists the services, unless a user with all rights has done that. */
-  synchronized Optional<Step> listing(RunAs user) {
+  /** Returns the command that lists the services, unless a user with all rights has done that. */
+  synchronized Optional<Command> listing(RunAs user) {
     boolean isNeeded =
         !listedAs.contains(user) && (!isListed || (before != null && !before.isRoot()));
-    return isNeeded ? Optional.of(new Step.Run(ServiceCommands.list())) : Optional.empty();
+    return isNeeded ? Optional.of(ServiceCommands.list()) : Optional.empty();
   }
 
   synchronized void listed(RunAs user, String output) {
@@ -116,6 +119,38 @@ public final class ChangedMachine {
     ServiceList.parse(output)
         .filter(ServiceList::isOfUsers)
         .ifPresent(list -> ofUsers.put(user, list));
+  }
+
+  /** Lets the comparison also cover the changes of a run that has listed the services earlier. */
+  synchronized void continueAfter(RunAs user, ServiceList earlier) {
+    if (before == null) {
+      before = earlier;
+      as = user;
+      isListed = true;
+    } else {
+      before = before.after(earlier);
+    }
+  }
+
+  /** Returns the services that ran before the run, and that a task has stopped for now. */
+  public synchronized List<Set<String>> namesOfStopped() {
+    return before().stream()
+        .flatMap(list -> list.services().values().stream())
+        .filter(each -> each.isUp() && !running.contains(each.title()))
+        .filter(each -> orders.stream().anyMatch(order -> !order.starts() && order.names(each)))
+        .map(ServiceStatus::names)
+        .toList();
+  }
+
+  /**
+   * Returns a service that a task has started, and that ran at the last comparison but not before.
+   */
+  public synchronized Optional<String> newService() {
+    Map<String, ServiceStatus> former = before().map(ServiceList::services).orElse(Map.of());
+    return started.stream()
+        .filter(title -> !former.containsKey(title) || !former.get(title).isUp())
+        .sorted()
+        .findFirst();
   }
 
   synchronized Optional<ServiceList> before() {
@@ -186,6 +221,7 @@ public final class ChangedMachine {
     }
     compared = isLast ? effects.size() : compared;
     running.clear();
+    started.clear();
     try {
       List<Result> all = new ArrayList<>(List.of(compare(first, as, isLast, waits)));
       ofUsers.forEach((user, list) -> all.add(compare(list, user, isLast, waits)));
@@ -227,7 +263,13 @@ public final class ChangedMachine {
                 .toList();
         now.services().values().stream()
             .filter(ServiceStatus::isUp)
-            .forEach(service -> running.add(service.title()));
+            .forEach(
+                service -> {
+                  running.add(service.title());
+                  if (orders.stream().anyMatch(order -> order.starts() && order.names(service))) {
+                    started.add(service.title());
+                  }
+                });
         return new Result(
             explained(down, first, as), unread(first, now).or(() -> unsettled(verdicts)));
       }

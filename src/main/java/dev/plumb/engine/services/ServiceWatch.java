@@ -1,5 +1,6 @@
 package dev.plumb.engine.services;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.engine.prepare.HiddenArguments;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -9,7 +10,9 @@ import dev.plumb.engine.session.StepResults;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.outage.ServiceList;
 import dev.plumb.module.outage.ServiceOrder;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.value.HostName;
 import java.util.Comparator;
@@ -37,6 +40,46 @@ public final class ServiceWatch {
 
   private final DeadServices dead = new DeadServices(this);
   private volatile boolean isStarted;
+  private volatile Keeper keeper = (_, _, listing) -> listing;
+
+  /** By machine: the services that tasks have found stopped before its first change. */
+  private final Map<Object, Set<ServiceOrder>> stops = new ConcurrentHashMap<>();
+
+  /** Lets a host keep its first list. */
+  public interface Keeper {
+    /** Returns a command with the same output. */
+    Command keeping(HostSession session, RunAs as, Command listing);
+  }
+
+  public void keepListsWith(Keeper other) {
+    keeper = other;
+  }
+
+  private ChangedMachine machine(HostName name, HostSession session) {
+    return machines.computeIfAbsent(
+        session.pendingChanges(),
+        key -> new ChangedMachine(name, session, () -> withHiddenContent.contains(key)));
+  }
+
+  /**
+   * Lets the next comparison of a host begin with the list of a run that has not made its own.
+   *
+   * @param run describes that run, in place of its tasks
+   */
+  public void continueAfter(HostName host, HostSession session, RunAs as, String list, String run) {
+    ServiceList.parse(list)
+        .ifPresent(
+            earlier -> {
+              ChangedMachine machine = machine(host, session);
+              machine.continueAfter(as, earlier);
+              stops.getOrDefault(session.pendingChanges(), Set.of()).forEach(machine::add);
+              machine.add(
+                  new TaskEffect(
+                      host, run, Place.NONE, false, true, "", List.of(), List.of(), Set.of()),
+                  session);
+              byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(machine);
+            });
+  }
 
   /** Until then it sends and notes nothing. */
   public void start() {
@@ -62,16 +105,13 @@ public final class ServiceWatch {
         || batch.steps().own().stream().allMatch(Step::leavesHostUnchanged)) {
       return send.apply(Batch.Frame.NONE);
     }
-    ChangedMachine machine =
-        machines.computeIfAbsent(
-            session.pendingChanges(),
-            key ->
-                new ChangedMachine(
-                    call.delegate().orElse(host), session, () -> withHiddenContent.contains(key)));
+    ChangedMachine machine = machine(call.delegate().orElse(host), session);
     Optional<Step> listing =
         call.instance().task().neverChanges() && batch.group().changes().isEmpty()
             ? Optional.empty()
-            : machine.listing(call.runAs());
+            : machine
+                .listing(call.runAs())
+                .map(list -> new Step.Run(keeper.keeping(session, call.runAs(), list)));
     List<TaskEffect> effects = effects(host, batch, notified);
     Optional<Step> ofUsers =
         effects.stream().anyMatch(TaskEffect::namesUserUnit)
@@ -119,16 +159,17 @@ public final class ServiceWatch {
       withHiddenContent.add(session.pendingChanges());
     }
     ChangedMachine machine = machines.get(session.pendingChanges());
-    if (machine != null && machine.hasServices()) {
-      boolean isOfUser = TaskEffect.hasUserScope(call);
-      ServiceOrder.declaredStops(call.footprint())
-          .forEach(order -> machine.add(isOfUser ? TaskEffect.forUser(order) : order));
+    for (ServiceOrder order :
+        isStarted ? ServiceOrder.declaredStops(call.footprint()) : List.<ServiceOrder>of()) {
+      ServiceOrder stop = TaskEffect.hasUserScope(call) ? TaskEffect.forUser(order) : order;
+      if (machine != null && machine.hasServices()) {
+        machine.add(stop);
+      } else {
+        stops
+            .computeIfAbsent(session.pendingChanges(), _ -> ConcurrentHashMap.newKeySet())
+            .add(stop);
+      }
     }
-  }
-
-  /** Returns whether the run has changed no machine that has services. */
-  public boolean isEmpty() {
-    return byHost.isEmpty();
   }
 
   /** Returns the machines with services that the tasks of some hosts have changed. */

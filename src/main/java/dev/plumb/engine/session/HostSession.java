@@ -8,6 +8,7 @@ import dev.plumb.engine.trace.MeteredHost;
 import dev.plumb.engine.trace.Purpose;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Reply;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
@@ -92,6 +93,16 @@ public final class HostSession {
     return target;
   }
 
+  /** See {@link RemoteHost#loginKey}. */
+  public Optional<String> loginKey() {
+    return remote.loginKey();
+  }
+
+  /** See {@link RemoteHost#hasTypedLogin}. */
+  public boolean hasTypedLogin() {
+    return remote.hasTypedLogin();
+  }
+
   public int roundTrips() {
     return remote.roundTrips();
   }
@@ -99,10 +110,6 @@ public final class HostSession {
   /** Returns what measures the requests of this session. */
   public MeteredHost meter() {
     return remote;
-  }
-
-  public void close() {
-    remote.close();
   }
 
   /** Ends the connection, and discards what was probed with the permissions of its login. */

@@ -22,10 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The sessions with the hosts of a run and with those that tasks are delegated to. Any thread. */
@@ -51,7 +49,7 @@ public final class HostSessions {
   private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
   private final Map<Target, HostSession> byTarget = new ConcurrentHashMap<>();
   private final Map<HostName, Object> delegationLocks = new ConcurrentHashMap<>();
-  private final Queue<HostSession> opened = new ConcurrentLinkedQueue<>();
+  private final Map<Target, SharedConnection> connections = new ConcurrentHashMap<>();
 
   public HostSessions(
       RunVars vars,
@@ -134,6 +132,10 @@ public final class HostSessions {
     }
   }
 
+  public boolean isInterrupted() {
+    return runner.isInterrupted();
+  }
+
   public void pause(Duration time) {
     runner.pause(time);
   }
@@ -168,7 +170,28 @@ public final class HostSessions {
     String machine = target.kind() == Target.Kind.LOCAL ? "" : target.address();
     PendingChanges pending = pendingOn(target.host(), target.kind(), machine);
     return byTarget.computeIfAbsent(
-        target, _ -> create(target.host(), connector.to(target), Optional.of(target), pending));
+        target, _ -> create(target.host(), connection(target), Optional.of(target), pending));
+  }
+
+  private RemoteHost connection(Target target) {
+    return connections
+        .computeIfAbsent(target, _ -> new SharedConnection(connector.to(target)))
+        .use();
+  }
+
+  /** Returns what gives a stage of this run the same connections. */
+  public Connector lender() {
+    return new Connector() {
+      @Override
+      public RemoteHost to(Target target) {
+        return connection(target);
+      }
+
+      @Override
+      public String ask(String text, boolean hidden) {
+        return connector.ask(text, hidden);
+      }
+    };
   }
 
   private HostSession invalid(HostName host, BadInputException reason) {
@@ -181,24 +204,21 @@ public final class HostSessions {
 
   private HostSession create(
       HostName host, RemoteHost remote, Optional<Target> target, PendingChanges pending) {
-    HostSession session =
-        new HostSession(
+    return new HostSession(
+        host,
+        new MeteredHost(host, remote, tracing),
+        target,
+        pending,
+        runner,
+        globalStepCount,
+        lock,
+        slowHosts,
+        // The questions of a host belong to the connection of its first play.
+        new PrefetchedAnswers(
             host,
-            new MeteredHost(host, remote, tracing),
-            target,
-            pending,
-            runner,
-            globalStepCount,
-            lock,
-            slowHosts,
-            // The questions of a host belong to the connection of its first play.
-            new PrefetchedAnswers(
-                host,
-                withSession.add(host) ? memory : Optional.empty(),
-                () -> globalStepCount.get() + waitCount.get()),
-            outside.view(target.<Object>map(HostSessions::machine).orElse(host)));
-    opened.add(session);
-    return session;
+            withSession.add(host) ? memory : Optional.empty(),
+            () -> globalStepCount.get() + waitCount.get()),
+        outside.view(target.<Object>map(HostSessions::machine).orElse(host)));
   }
 
   /**
@@ -241,6 +261,6 @@ public final class HostSessions {
   }
 
   public void closeAll() {
-    opened.forEach(HostSession::close);
+    connections.values().forEach(SharedConnection::close);
   }
 }

@@ -15,12 +15,15 @@ import dev.plumb.module.PlayAction;
 import dev.plumb.module.TaskModule;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The tasks that a failure has kept a host from running. The variables that they would have set are
@@ -64,6 +67,19 @@ public final class MissedTasks {
 
   public boolean isEmpty() {
     return tasks.isEmpty();
+  }
+
+  /** Returns the words in the arguments of the missed tasks, as far as these are known. */
+  public Set<String> words() {
+    return Stream.concat(tasks.stream(), handlers.stream().filter(notifications::isNotified))
+        .distinct()
+        .flatMap(task -> new UnknownVariables(task, Unknown.NAMED).speculate(task).items().stream())
+        .flatMap(
+            item ->
+                item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                    ? Stream.of(Canonical.text(call.spec()).split("[^\\w@.-]+"))
+                    : Stream.of())
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.ProbeOptions;
+import dev.plumb.engine.undo.LastingChanges;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -132,7 +133,23 @@ public final class TaskOutcomes {
     }
   }
 
+  private void noteLastingChange(Outcome end) {
+    LastingChanges lasting = on.context().undo().lasting();
+    if (lasting.awaits(on.host().name(), on.instance())) {
+      List<Outcome> all = Stream.concat(items.stream(), Stream.of(end)).toList();
+      lasting.ended(
+          on.host().name(),
+          on.instance(),
+          all.stream().flatMap(each -> each.changes().stream()).toList(),
+          all.stream()
+              .filter(each -> each.status() == Status.CHANGED)
+              .map(Outcome::result)
+              .toList());
+    }
+  }
+
   private void publish(Outcome end) {
+    noteLastingChange(end);
     on.instance()
         .register(on.host().vars())
         .ifPresent(name -> on.host().vars().set(name, registered(end)));

@@ -340,6 +340,11 @@ public final class MeteredHost implements RemoteHost {
   }
 
   @Override
+  public boolean hasTypedLogin() {
+    return remote.hasTypedLogin();
+  }
+
+  @Override
   public Optional<String> loginKey() {
     return remote.loginKey();
   }

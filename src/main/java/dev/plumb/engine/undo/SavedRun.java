@@ -34,10 +34,11 @@ public record SavedRun(
 
   /** Several hosts of an inventory may be one machine. */
   String directory(HostSession session) {
-    return id()
-        + "."
-        + project()
-        + "."
+    return id() + "." + project() + hostSuffix(session);
+  }
+
+  static String hostSuffix(HostSession session) {
+    return "."
         + Bytes.utf8(session.target().map(target -> target.host().value()).orElse(""))
             .sha256()
             .hex()

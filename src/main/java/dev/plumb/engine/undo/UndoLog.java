@@ -1,5 +1,6 @@
 package dev.plumb.engine.undo;
 
+import dev.plumb.restore.FormerFile;
 import dev.plumb.restore.Restoration;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.Words;
@@ -46,6 +47,13 @@ public record UndoLog(
   static final String STILL_DUE = "due";
   static final String RECORD = "record";
   static final String WRITTEN = "written";
+
+  /** After {@link #WRITTEN}: the path has the output of a command that will not run again. */
+  static final String ONLY_COPY = "only copy";
+
+  /** Likewise: the path has a generated key, on which a change that stays may depend. */
+  static final String NEW_KEY = "key";
+
   static final String BEFORE = "before";
   static final String EDITED = "edited";
   static final String AFTER = "after";
@@ -98,6 +106,7 @@ public record UndoLog(
     final Map<String, Map.Entry<Position, Thing>> before = new HashMap<>();
     final Map<String, Thing> after = new HashMap<>();
     final Set<String> written = new HashSet<>();
+    final Map<String, String> irreplaceable = new HashMap<>();
     final List<String> recordLines = new ArrayList<>();
     long batch;
     int index;
@@ -138,7 +147,13 @@ public record UndoLog(
         case HANDLER -> log.handlers.computeIfAbsent(first, _ -> new TreeSet<>()).add(words.get(2));
         case STILL_DUE -> log.stillDue.add(first);
         case RECORD -> recordLines.add(first);
-        case WRITTEN -> written.add(first);
+        case WRITTEN -> {
+          if (words.size() > 3) {
+            irreplaceable.put(words.get(3), words.get(2));
+          } else {
+            written.add(first);
+          }
+        }
         case BEFORE ->
             before.putIfAbsent(Thing.read(first).id(), Map.entry(next(), Thing.read(first)));
         case EDITED -> {
@@ -148,6 +163,21 @@ public record UndoLog(
         }
         case AFTER -> after.put(Thing.read(first).id(), Thing.read(first));
         default -> throw new IllegalArgumentException("must be a line of the log");
+      }
+    }
+
+    /** Leaves the files alone whose content cannot be made again. */
+    void keepIrreplaceable() {
+      boolean othersStay = !log.stays.isEmpty();
+      for (Item item : List.copyOf(log.items)) {
+        if (item.restoration() instanceof FormerFile file) {
+          String kind = irreplaceable.getOrDefault(file.path(), "");
+          if (kind.equals(ONLY_COPY)
+              || (kind.equals(NEW_KEY) && othersStay && file.before().mode() == 0)) {
+            log.items.remove(item);
+            log.stays.add(file.path() + ", whose content cannot be made again");
+          }
+        }
       }
     }
 
@@ -161,6 +191,7 @@ public record UndoLog(
             }
           });
       paths.collect(written, diff, log.items, log.stays);
+      keepIrreplaceable();
       return new UndoLog(
           log.items,
           log.stays,

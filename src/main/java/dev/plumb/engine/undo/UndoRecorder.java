@@ -16,6 +16,7 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.GeneratesKey;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -43,14 +44,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the {@link UndoLog}s of a run, in the requests that make its changes. Thread-safe. */
 public final class UndoRecorder {
@@ -82,6 +86,8 @@ public final class UndoRecorder {
   private final Map<String, Value> variables;
   private final Map<DriftTracker.Owner, Log> logs = new ConcurrentHashMap<>();
   private final Map<HostName, Set<Log>> byHost = new ConcurrentHashMap<>();
+  private final LastingChanges lasting = new LastingChanges();
+  private final Map<DriftTracker.Owner, Queue<Step>> lastSteps = new ConcurrentHashMap<>();
   private final AtomicLong sequence;
   private volatile Optional<Supplier<SavedRun>> run = Optional.empty();
 
@@ -96,6 +102,7 @@ public final class UndoRecorder {
 
     final Map<String, Thing> left = new LinkedHashMap<>();
     final Set<HostName> hosts = ConcurrentHashMap.newKeySet();
+    volatile boolean hasState;
 
     Log(DriftTracker.Owner owner) {
       this.owner = owner;
@@ -150,6 +157,20 @@ public final class UndoRecorder {
   /** Returns the run that is recorded. */
   public SavedRun run() {
     return run.orElseThrow().get();
+  }
+
+  /** Returns the run that is recorded now, if there is one. */
+  Optional<SavedRun> recorded() {
+    return run.map(Supplier::get);
+  }
+
+  public LastingChanges lasting() {
+    return lasting;
+  }
+
+  /** Adds a step to those that {@link #end} returns. */
+  void endWith(DriftTracker.Owner owner, Step step) {
+    lastSteps.computeIfAbsent(owner, _ -> new ConcurrentLinkedQueue<>()).add(step);
   }
 
   /** Does work between two plays that is no part of the recorded run. */
@@ -228,6 +249,11 @@ public final class UndoRecorder {
       Set<String> paths,
       Consumer<Diagnostic> warn) {
     SavedRun saved = run();
+    boolean hasState =
+        !paths.isEmpty()
+            || !log.left.values().stream()
+                .allMatch(thing -> thing.kind().equals(UndoScope.REPEATED));
+    log.hasState |= hasState;
     // The name in place of $0 keeps the paths of hidden tasks out of -vv.
     List<String> words =
         new ArrayList<>(
@@ -239,11 +265,7 @@ public final class UndoRecorder {
                 saved.directory(log.owner.session()),
                 Integer.toString(saved.undoes().isEmpty() ? keep : 0),
                 number,
-                paths.isEmpty()
-                        && log.left.values().stream()
-                            .allMatch(thing -> thing.kind().equals(UndoScope.REPEATED))
-                    ? "empty"
-                    : "state"));
+                hasState ? "state" : "empty"));
     words.addAll(paths);
     Step before =
         new Step.Run(
@@ -293,7 +315,9 @@ public final class UndoRecorder {
     boolean isExcused =
         task.neverChanges() || call.query() != Query.NONE || call.instance().isHandler();
     if (!scope.complete() && !isExcused) {
-      log.add(UndoLog.STAYS, redaction.apply("\"%s\" (%s)".formatted(task.name(), task.module())));
+      String description = redaction.apply("\"%s\" (%s)".formatted(task.name(), task.module()));
+      log.add(UndoLog.STAYS, description);
+      lasting.add(host, call, description);
       handlers.forEach(marker -> log.add(UndoLog.STILL_DUE, marker));
     }
     if (scope.isEmpty()) {
@@ -322,7 +346,15 @@ public final class UndoRecorder {
     for (Step step : steps.own()) {
       if (step instanceof Step.Write write) {
         log.add(UndoLog.WRITTEN, write.content().sha256().hex());
+        if (lasting.isOnlyCopy(write)) {
+          log.add(UndoLog.WRITTEN, "", UndoLog.ONLY_COPY, write.path().value());
+        }
       }
+    }
+    if (call.spec() instanceof GeneratesKey || (onlyWrites && applied.hasSecret(recorded))) {
+      scope.paths().stream()
+          .filter(use -> use.access() == PathUse.Access.CREATES)
+          .forEach(use -> log.add(UndoLog.WRITTEN, "", UndoLog.NEW_KEY, use.path().value()));
     }
     for (UndoScope.Transition change : scope.things()) {
       if (!call.instance().isHandler() || !change.before().kind().equals(UndoScope.REPEATED)) {
@@ -389,6 +421,11 @@ public final class UndoRecorder {
             .collect(Collectors.joining());
   }
 
+  /** Returns whether an undo has something to restore for a host. */
+  public boolean hasState(HostName host) {
+    return byHost.getOrDefault(host, Set.of()).stream().anyMatch(log -> log.hasState);
+  }
+
   /** Returns the logs to which the tasks of a host have written. */
   public List<UndoLog.Pointer> references(HostName host) {
     return byHost.getOrDefault(host, Set.of()).stream()
@@ -432,6 +469,13 @@ public final class UndoRecorder {
                                     .withInput(Bytes.utf8(text(log)))))));
       }
     }
+    lastSteps.forEach(
+        (owner, more) ->
+            steps.merge(
+                owner,
+                List.copyOf(more),
+                (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
+    lastSteps.clear();
     return steps;
   }
 

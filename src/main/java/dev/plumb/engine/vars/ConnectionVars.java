@@ -2,6 +2,7 @@ package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Templates;
@@ -286,9 +287,12 @@ public final class ConnectionVars {
       }
       PluginVariables variables = scope.pluginVariables();
       Optional<Diagnostic> problem =
-          value(rule.name())
-              .or(() -> run.setting(rule.name()).filter(_ -> inUse))
-              .flatMap(value -> rule.problem(value, variables.language()));
+          value(rule.name()).isPresent()
+              ? value(rule.name()).flatMap(value -> rule.problem(value, variables.language()))
+              // A setting is Ansible's, also for a task of plumb itself.
+              : run.setting(rule.name())
+                  .filter(_ -> inUse)
+                  .flatMap(value -> rule.problem(value, Language.JINJA2));
       if (problem.isPresent() && (rule.always() || variables.followsAnsible())) {
         throw new BadInputException(problem.get());
       }

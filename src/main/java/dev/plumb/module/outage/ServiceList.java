@@ -145,6 +145,24 @@ public record ServiceList(
         lastEvents);
   }
 
+  /** Returns this list with the services that only an earlier one has seen running. */
+  public ServiceList after(ServiceList earlier) {
+    Map<String, ServiceStatus> all = new TreeMap<>(services);
+    earlier.services.values().stream()
+        .filter(each -> each.isUp() && knows(each.kind()))
+        .forEach(each -> all.put(each.title(), each));
+    return new ServiceList(
+        Math.min(time, earlier.time),
+        isRoot,
+        boot,
+        system,
+        dockerd,
+        users,
+        unread,
+        all,
+        lastEvents);
+  }
+
   /** 137 follows the SIGKILL with which docker ends a container that ignores SIGTERM. */
   static boolean isCleanStatus(String status) {
     return Set.of("0", "137", TERMINATED).contains(status);

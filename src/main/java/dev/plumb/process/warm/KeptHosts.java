@@ -1,6 +1,7 @@
 package dev.plumb.process.warm;
 
 import dev.plumb.process.ConnectionPool;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RemoteHost;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** Keeps the connections of a run for the next one. */
@@ -62,6 +64,20 @@ public final class KeptHosts implements ConnectionPool {
   /** Returns a pool for connections that the OpenSSH configuration of this user describes. */
   public static KeptHosts ofUser() {
     return ofUser(Optional.empty());
+  }
+
+  /** Runs a command whose runs pass their logins on, because a host may limit those. */
+  public static int during(
+      ProcessEnvironment environment, ToIntFunction<ProcessEnvironment> command) {
+    if (!environment.connections().equals(ConnectionPool.NONE)) {
+      return command.applyAsInt(environment);
+    }
+    KeptHosts hosts = ofUser();
+    try {
+      return command.applyAsInt(environment.withConnections(hosts));
+    } finally {
+      hosts.closeAll();
+    }
   }
 
   static KeptHosts ofUser(Optional<WarmSetting> warm) {
@@ -217,6 +233,11 @@ public final class KeptHosts implements ConnectionPool {
     public StreamedProcess stream(RunAs as, Command command) {
       renewIfOutdated();
       return host.stream(as, command);
+    }
+
+    @Override
+    public boolean hasTypedLogin() {
+      return host.hasTypedLogin();
     }
 
     @Override

@@ -19,4 +19,9 @@ public final class LoginRejection {
   public static boolean isFinal(String summary) {
     return isOfCredentials(summary) || summary.equals(NO_SHELL) || summary.equals(NO_ESCALATION);
   }
+
+  /** Returns whether this side has ended the login: it distrusts the host, or cannot use a key. */
+  public static boolean isOfClient(String summary) {
+    return summary.matches("(?i).*(host key|host certificate|known ?hosts|private key).*");
+  }
 }

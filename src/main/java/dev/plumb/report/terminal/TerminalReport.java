@@ -5,7 +5,6 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Leftover;
-import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
@@ -30,8 +29,6 @@ import java.util.Set;
  * comes last.
  */
 public final class TerminalReport implements EventSink {
-
-  private static final int MAX_OUTAGES = 20;
 
   /** A check of a new host would create hundreds of things. */
   private static final int MAX_DETAILED_CREATIONS = 3;
@@ -311,20 +308,7 @@ public final class TerminalReport implements EventSink {
     lines.add(style.bold(summary(ended)));
     lines.addAll(
         otherRecap.isPresent() ? otherRecap.get().lines(ended.hosts()) : recap.lines(style));
-    addNames(lines, "Stopped because other hosts failed: ", ended.stopped());
-    addNames(lines, "Not attempted because other hosts failed: ", ended.notAttempted());
-    ended
-        .undone()
-        .forEach(
-            (host, rest) ->
-                lines.add(
-                    rest.isEmpty()
-                        ? host + " is undone."
-                        : host + " is partly undone. What remains: " + String.join("; ", rest)));
-    ended.outages().stream().limit(MAX_OUTAGES).map(Outage::describe).forEach(lines::add);
-    if (ended.outages().size() > MAX_OUTAGES) {
-      lines.add(ended.outages().size() - MAX_OUTAGES + " more services are reported above.");
-    }
+    lines.addAll(LastLines.of(ended));
     if (!suggestion.isEmpty()) {
       lines.add("");
       lines.addAll(suggestion.lines().toList());
@@ -344,12 +328,6 @@ public final class TerminalReport implements EventSink {
     return (check ? "Checked in " : "Applied in ")
         + time
         + (result.isEmpty() ? "." : ": " + result + ".");
-  }
-
-  private static void addNames(List<String> lines, String what, List<HostName> hosts) {
-    if (!hosts.isEmpty()) {
-      lines.add(what + HostLabel.of(hosts));
-    }
   }
 
   private void print(List<String> lines) {

@@ -167,12 +167,14 @@ final class DriftTrial {
       }
       RunLog check = run(Mode.CHECK);
       // An apply would run handlers, and whatever else depends on a change.
-      RunLog apply = trials.stream().allMatch(this::isDisposable) ? run(Mode.APPLY) : new RunLog();
+      RunLog apply = trials.stream().allMatch(this::isDisposable) ? run(Mode.APPLY) : RunLog.EMPTY;
       List<Trial> obscured = new ArrayList<>();
       for (Caused each : bed.isInterrupted() ? List.<Caused>of() : caused) {
         Optional<Status> seen = check.find(each.trial().task()).map(call -> call.result().status());
         if (trials.size() > 1
-            && (seen.isEmpty() || seen.get() == Status.UNKNOWN || !apply.failures().isEmpty())) {
+            && (seen.isEmpty()
+                || seen.get() == Status.UNKNOWN
+                || !apply.stage().failures().isEmpty())) {
           obscured.add(each.trial());
         } else {
           judge(each, seen, apply);
@@ -189,11 +191,7 @@ final class DriftTrial {
   }
 
   private RunLog run(Mode mode) {
-    RunLog log = new RunLog();
-    if (!bed.isInterrupted()) {
-      bed.run(playbooks, mode, log);
-    }
-    return log;
+    return bed.isInterrupted() ? RunLog.EMPTY : RunLog.of(bed, playbooks, mode);
   }
 
   private void cause(Trial trial, List<Caused> caused) {
@@ -232,8 +230,8 @@ final class DriftTrial {
               + " If that is intended, pass the name of the task to --ignore.");
     } else if (!isDisposable(trial)) {
       report.found(task, trial.subject());
-    } else if (!apply.failures().isEmpty()) {
-      TaskResult failure = apply.cause(apply.failures().getFirst());
+    } else if (!apply.stage().failures().isEmpty()) {
+      TaskResult failure = apply.cause(apply.stage().failures().getFirst());
       report.failed(
           task,
           trial.subject(),

@@ -3,6 +3,7 @@ package dev.plumb.tool.roletest;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.hook.CallObserver.EndedCall;
@@ -48,7 +49,7 @@ public final class RoleTest {
    */
   public void run() {
     RunLog check = stage("check", playbooks, Mode.CHECK);
-    report.warn(check.warnings());
+    report.warn(check.stage().warnings());
     hosts = check.results().keySet().stream().map(RunLog.Key::host).distinct().toList();
     if (hosts.isEmpty() && !bed.isInterrupted()) {
       throw new BadInputException(
@@ -97,14 +98,19 @@ public final class RoleTest {
 
   private RunLog stage(String name, List<Playbook> run, Mode mode) {
     report.stage(name);
-    RunLog log = new RunLog();
-    bed.run(run, mode, log);
+    RunLog log = RunLog.of(bed, run, mode);
+    // An outage that has failed its host is among the results.
+    report.warn(
+        log.stage().outages().stream()
+            .map(Outage::problem)
+            .filter(each -> !each.isError())
+            .toList());
     return log;
   }
 
   private boolean succeeded(RunLog log) {
-    log.failures().stream().map(log::cause).forEach(report::failed);
-    return log.failures().isEmpty() && !bed.isInterrupted();
+    log.stage().failures().stream().map(log::cause).forEach(report::failed);
+    return log.stage().failures().isEmpty() && !bed.isInterrupted();
   }
 
   private static long count(RunLog log, HostName host, Status status) {

@@ -1,6 +1,8 @@
 package dev.plumb.tool.roletest;
 
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.hook.CallObserver;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
@@ -20,7 +22,7 @@ public interface TestBed {
   }
 
   /** Runs playbooks without any output. */
-  void run(List<Playbook> playbooks, Mode mode, RunLog log);
+  void run(List<Playbook> playbooks, Mode mode, CallObserver calls, EventSink events);
 
   Consent consent(Target target);
 

@@ -172,7 +172,7 @@ public final class TestReport {
 
   /** Returns the number of failed cases so far. */
   long failures() {
-    return cases.stream().filter(RunLog::isFailure).count();
+    return cases.stream().filter(TaskResult::isFailure).count();
   }
 
   /** Prints the summary, writes the reports, and returns the exit status. */

@@ -2,6 +2,7 @@ package dev.plumb.tool.savedplan;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
@@ -16,7 +17,11 @@ final class ClaimModule implements TaskModule<ClaimModule.Spec, ClaimModule.Stat
 
   static final String NAME = "claim_plan";
 
-  static final String ARGUMENTS = "host=${inventory_hostname}";
+  static String arguments(Language language) {
+    return language == Language.JINJA2
+        ? "host={{ inventory_hostname }}"
+        : "host=${inventory_hostname}";
+  }
 
   /** Sets the directory of the records, and {@code r} to a record in memory, for a full disk. */
   private static final String FOLDER =

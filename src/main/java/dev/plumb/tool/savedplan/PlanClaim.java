@@ -1,7 +1,7 @@
 package dev.plumb.tool.savedplan;
 
 import dev.plumb.engine.RunOptions.Mode;
-import dev.plumb.engine.event.Event;
+import dev.plumb.engine.Stage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.process.ExitStatus;
@@ -84,22 +84,21 @@ record PlanClaim(String plan, PlanRunner runner, Supplier<LiveInventory> invento
 
   private ExitStatus run(
       boolean release, List<HostName> hosts, Set<HostName> changed, Set<String> problems) {
-    Event.RunEnded ended =
-        runner.runSilently(
-            new ClaimModule(plan, release),
-            ClaimModule.ARGUMENTS,
-            hosts,
-            inventory.get(),
-            event -> {
-              if (event instanceof Event.TaskEnded(TaskResult result, _)) {
-                if (result.status() == Status.CHANGED) {
-                  changed.add(result.host());
-                }
-                result
-                    .problem()
-                    .ifPresent(problem -> problems.add(result.host() + ": " + problem.summary()));
-              }
-            });
-    return ExitStatus.of(ended, Mode.APPLY);
+    Stage claim =
+        Stage.of(
+            sink ->
+                runner.runSilently(
+                    new ClaimModule(plan, release),
+                    ClaimModule.arguments(runner.language()),
+                    hosts,
+                    inventory.get(),
+                    sink));
+    for (TaskResult result : claim.tasks()) {
+      if (result.status() == Status.CHANGED) {
+        changed.add(result.host());
+      }
+      result.problem().ifPresent(problem -> problems.add(result.host() + ": " + problem.summary()));
+    }
+    return ExitStatus.of(claim.ended(), Mode.APPLY);
   }
 }

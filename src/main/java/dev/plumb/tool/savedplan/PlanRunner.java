@@ -1,5 +1,6 @@
 package dev.plumb.tool.savedplan;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
@@ -17,6 +18,9 @@ public interface PlanRunner {
   RunOptions options();
 
   ProcessEnvironment environment();
+
+  /** Returns the project's language, which decides how its connection settings are read. */
+  Language language();
 
   /**
    * Checks the playbooks as a plan needs it, reports the check and returns its exit status.

@@ -2,6 +2,7 @@ package dev.plumb.tool.twin;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.Stage;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.HostSummary;
@@ -81,7 +82,7 @@ public final class TwinReport {
     outages.add(outage);
   }
 
-  void addPlan(StageLog plan) {
+  void addPlan(Stage plan) {
     // The apply tests what no validator could.
     plan.validations().stream()
         .filter(each -> each.result() != ValidationResult.Kind.NOT_VALIDATED)

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.RunHooks;
+import dev.plumb.engine.Stage;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Outage;
@@ -108,7 +109,7 @@ public final class TwinTrial {
    */
   public boolean run(List<Playbook> playbooks, List<Playbook> verification) {
     UnsavedPlan plan = new UnsavedPlan();
-    StageLog planned = stage("plan", playbooks, RunKind.PLAN, plan.recording());
+    Stage planned = stage("plan", playbooks, RunKind.PLAN, plan.recording());
     report.addPlan(planned);
     judge(planned);
     if (report.isOver()) {
@@ -118,10 +119,10 @@ public final class TwinTrial {
     // An undo for a service that is down on the base too would take the change back untested.
     RunKind kind =
         base.isTested() || base.faults().hasOutage() ? RunKind.APPLY : RunKind.SAFE_APPLY;
-    StageLog applied = stage("apply", playbooks, kind, plan.permitting());
+    Stage applied = stage("apply", playbooks, kind, plan.permitting());
     // After the failure of a host, its changes are those of the undo.
     Set<HostName> failed = new HashSet<>();
-    for (TaskResult row : applied.rows()) {
+    for (TaskResult row : applied.results()) {
       if (row.problem().isPresent() && !row.ignored()) {
         failed.add(row.host());
       } else if (row.status() == Status.UNKNOWN) {
@@ -131,7 +132,7 @@ public final class TwinTrial {
       }
     }
     nameOtherPlays(playbooks);
-    boolean hasChanged = applied.rows().stream().anyMatch(row -> row.status() == Status.CHANGED);
+    boolean hasChanged = applied.results().stream().anyMatch(row -> row.status() == Status.CHANGED);
     if (judge(applied)
         && staysInSync(playbooks)
         && verifies(verification)
@@ -149,8 +150,8 @@ public final class TwinTrial {
   }
 
   private boolean staysInSync(List<Playbook> playbooks) {
-    StageLog again = stage("second apply", playbooks, RunKind.APPLY, RunHooks.NONE);
-    again.rows().stream()
+    Stage again = stage("second apply", playbooks, RunKind.APPLY, RunHooks.NONE);
+    again.results().stream()
         .filter(TwinTrial::changesHost)
         .map(TwinTrial::repeated)
         .forEach(this::judge);
@@ -161,23 +162,21 @@ public final class TwinTrial {
     if (verification.isEmpty()) {
       return true;
     }
-    StageLog verified = stage("verify", verification, RunKind.APPLY, RunHooks.NONE);
-    if (verified.rows().isEmpty()) {
+    Stage verified = stage("verify", verification, RunKind.APPLY, RunHooks.NONE);
+    if (verified.results().isEmpty()) {
       report.untested("No task of %s runs on a twin.".formatted(verification.getFirst().file()));
     }
     return judge(verified);
   }
 
-  private StageLog stage(String name, List<Playbook> playbooks, RunKind kind, RunHooks hooks) {
-    StageLog log = new StageLog();
-    runner.run(name, playbooks, kind, hooks.confinedBy(new Rules()), log);
-    return log;
+  private Stage stage(String name, List<Playbook> playbooks, RunKind kind, RunHooks hooks) {
+    return Stage.of(sink -> runner.run(name, playbooks, kind, hooks.confinedBy(new Rules()), sink));
   }
 
   /** Reports the faults of a run, and returns whether the test continues. */
-  private boolean judge(StageLog log) {
-    log.rows().forEach(this::judge);
-    log.ended().outages().forEach(this::judge);
+  private boolean judge(Stage log) {
+    log.results().forEach(this::judge);
+    log.outages().forEach(this::judge);
     if (log.ended().interrupted()) {
       report.interrupt();
     }

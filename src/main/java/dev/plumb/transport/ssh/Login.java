@@ -51,6 +51,7 @@ final class Login {
   private final List<Identity> rsaKeys = new ArrayList<>();
   private final Function<String, Optional<Secret>> terminal;
   private byte[] accepted = {};
+  private boolean wasTyped;
   private Optional<String> unanswered = Optional.empty();
 
   /**
@@ -95,6 +96,10 @@ final class Login {
    */
   String key() {
     return Base64.getEncoder().encodeToString(accepted);
+  }
+
+  boolean wasTyped() {
+    return wasTyped;
   }
 
   private boolean tryKeys(String rsaAlgorithm) throws TransportException, KeyFile.LockedException {
@@ -190,7 +195,9 @@ final class Login {
           new InteractiveAnswers(
               settings.user() + "@" + settings.label(), password, hasUsedPassword, terminal);
       boolean hadPart = auth.hadPartialSuccess();
-      if (attempt(description, new AuthKeyboardInteractive(answers))) {
+      boolean isComplete = attempt(description, new AuthKeyboardInteractive(answers));
+      wasTyped |= answers.wasTyped();
+      if (isComplete) {
         return true;
       }
       unanswered = answers.unanswered();

@@ -56,6 +56,7 @@ final class SshConnection implements HostConnection {
   private volatile @Nullable Socket socket;
   private volatile boolean connectsOnStart;
   private volatile Optional<String> loginKey = Optional.empty();
+  private volatile boolean hasTypedLogin;
   private volatile TransportObserver observer = TransportObserver.NONE;
 
   /** Whether the current connection has started a process. */
@@ -95,6 +96,11 @@ final class SshConnection implements HostConnection {
   @Override
   public void observe(TransportObserver other) {
     observer = other;
+  }
+
+  @Override
+  public boolean hasTypedLogin() {
+    return hasTypedLogin;
   }
 
   @Override
@@ -233,6 +239,7 @@ final class SshConnection implements HostConnection {
                       : guard.during(() -> keyFiles.ask(question)));
       login.run();
       loginKey = Optional.of(login.key());
+      hasTypedLogin = login.wasTyped();
       // A jump host, which has no first process, only passes on encrypted data.
       fresh.expectLargeData(first != null && host.options().flag("compression", true));
     } catch (KeyFile.LockedException e) {

@@ -29,6 +29,9 @@ stamp() {
 }
 if [ "$1" ] && stamp "$1"; then exit 0; fi
 printf 'files %s' "$d"
+for each in "$d"/undo/*/due; do
+  [ ! -e "$each" ] || { each=${each%/due}; printf '\n== due %s\n.' "${each##*/}"; }
+done
 show applied.1
 if has_older_notes; then show applied; fi
 has managed || exit 0

@@ -19,7 +19,9 @@ if [ "$(id -u -- "$user")" != 0 ]; then
 fi
 echo files
 entry=${entry%:*}
-set -- "$@" "${entry##*:/}/.ssh/authorized_keys"
+keys=${entry##*:/}/.ssh/authorized_keys
+set -- "$@" "$keys"
+if [ -h "$keys" ] && keys=$(readlink -f -- "$keys"); then set -- "$@" "${keys#/}"; fi
 for file; do
   shift
   [ ! -e "$file" ] || set -- "$@" "$file"

@@ -82,7 +82,7 @@ save() {
 }
 
 # trim COUNT KIND DIRECTORY...: removes all but the last ones of a kind, so that no empty log evicts a state,
-# and no inventory that of another.
+# and no inventory that of another. The next run may still need the log of an interrupted one.
 trim() {
   count=$1 wanted=$2
   shift 2
@@ -95,7 +95,7 @@ trim() {
     case $group in - | "${owner%% *}") [ $kind != "$wanted" ] || set -- "$@" "$each" ;; esac
   done
   while [ "$count" -gt 0 ] && [ $# -gt "$count" ]; do
-    [ "$1" = "$log_dir" ] || rm -rf -- "$1"
+    [ "$1" = "$log_dir" ] || [ -e "$1/due" ] || rm -rf -- "$1"
     shift
   done
 }

@@ -1,9 +1,12 @@
-package dev.plumb.engine;
+package dev.plumb.reversal;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.engine.event.Event;
-import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.OwnTask;
+import dev.plumb.engine.PlayContext;
+import dev.plumb.engine.RunHooks;
+import dev.plumb.engine.Stage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.task.Outcome;
@@ -13,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The silent check after a safe apply that has left tasks out because a service was down. */
 final class PostponedTasks {
@@ -22,28 +25,29 @@ final class PostponedTasks {
   /**
    * Fails each host on which one of these tasks is not in sync. The host keeps its changes, which
    * may have repaired the service.
-   *
-   * @param check runs the check for a receiver of its events
    */
-  static void verify(Consumer<EventSink> check, PlayContext shared, Play last) {
+  static void verify(EngineRun run, Play last) {
+    PlayContext shared = run.shared();
     Map<HostName, Set<Place>> postponed = shared.tasks().services().dead().postponed();
     if (postponed.isEmpty() || shared.tasks().interruption().isRequested()) {
       return;
     }
+    Predicate<TaskResult> isOpen =
+        result ->
+            postponed.containsKey(result.host())
+                && !result.ignored()
+                && (result.problem().isPresent()
+                    || (postponed.getOrDefault(result.host(), Set.of()).contains(result.place())
+                        && result.status() != Status.OK
+                        && result.status() != Status.SKIPPED));
     Map<HostName, TaskResult> open = new LinkedHashMap<>();
-    check.accept(
-        event -> {
-          if (event instanceof Event.TaskEnded(TaskResult result, boolean isItem)
-              && !isItem
-              && postponed.containsKey(result.host())
-              && !result.ignored()
-              && (result.problem().isPresent()
-                  || (postponed.getOrDefault(result.host(), Set.of()).contains(result.place())
-                      && result.status() != Status.OK
-                      && result.status() != Status.SKIPPED))) {
-            open.putIfAbsent(result.host(), result);
-          }
-        });
+    Stage.of(
+            isOpen,
+            sink ->
+                run.beside(run.playbooks(), run.options().verifying(), RunHooks.NONE, sink)
+                    .run(List.of()))
+        .tasks()
+        .forEach(result -> open.putIfAbsent(result.host(), result));
     open.forEach(
         (name, result) ->
             shared

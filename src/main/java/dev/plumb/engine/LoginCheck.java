@@ -1,0 +1,108 @@
+package dev.plumb.engine;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.login.NewLogin;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.TaskOnHost;
+import dev.plumb.engine.task.TaskOutcomes;
+import dev.plumb.project.playbook.Play;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Finds out whether a run can still log in to the hosts that it has changed. */
+public final class LoginCheck {
+
+  private final TaskContext context;
+
+  LoginCheck(TaskContext context) {
+    this.context = context;
+  }
+
+  /** Reports a second result for a task after which plumb can no longer log in to its host. */
+  public void confirm(Collection<HostRun> hosts) {
+    context
+        .executor()
+        .runUntilBlocked(
+            hosts.stream().filter(LoginCheck::needsConfirmation).toList(),
+            host -> end(host, confirmation(host)));
+  }
+
+  private static boolean needsConfirmation(HostRun host) {
+    return host.login().needsConfirmation(host.isUnreachable());
+  }
+
+  private Outcome confirmation(HostRun host) {
+    return Outcome.catching(
+        () ->
+            host.login()
+                .confirm(context.sessions(), context.events()::warn)
+                .map(
+                    why ->
+                        host.login().blamesFirewall() ? Outcome.failed(why) : Outcome.refused(why))
+                .orElse(Outcome.ok(Map.of())));
+  }
+
+  private void end(HostRun host, Outcome outcome) {
+    if (outcome.status() != Status.OK) {
+      new TaskOutcomes(new TaskOnHost(host.login().task(), host, context)).end(outcome);
+    }
+  }
+
+  /**
+   * Confirms as {@link #confirm} does, and gives each other changed host one new login.
+   *
+   * @return the hosts that accept none although their connection is open, each with the attempts
+   */
+  public Map<HostRun, String> findLost(Collection<HostRun> hosts, Play play) {
+    Map<HostRun, String> lost = new ConcurrentHashMap<>();
+    context
+        .executor()
+        .runUntilBlocked(
+            hosts.stream().filter(host -> needsConfirmation(host) || isDue(host)).toList(),
+            host -> logIn(host, play).ifPresent(attempts -> lost.put(host, attempts)));
+    return lost;
+  }
+
+  private boolean isDue(HostRun host) {
+    return !host.isUnreachable()
+        && !context.interruption().isRequested()
+        && host.login().newLogin().isDue(host.session());
+  }
+
+  private Optional<String> logIn(HostRun host, Play play) {
+    Outcome confirmation = needsConfirmation(host) ? confirmation(host) : Outcome.ok(Map.of());
+    if (!isDue(host)) {
+      end(host, confirmation);
+      return Optional.empty();
+    }
+    context.events().publishBusy(host.name(), "trying a new login");
+    switch (host.login().newLogin().attempt(context.sessions(), host.session(), play)) {
+      case NewLogin.Result.Lost(String attempts) -> {
+        // The former login files have not helped, but the undo may.
+        return Optional.of(attempts);
+      }
+      case NewLogin.Result.Works(Optional<String> moved) ->
+          moved.ifPresent(
+              variables ->
+                  warn(
+                      "Login has changed",
+                      "This run has moved the login on %s. For the next run, set in the inventory:%s"
+                          .formatted(host.name(), variables)));
+      case NewLogin.Result.Unknown(String why) ->
+          warn(
+              "Login not verified", "A new login on %s has failed. %s".formatted(host.name(), why));
+    }
+    end(host, confirmation);
+    return Optional.empty();
+  }
+
+  private void warn(String summary, String detail) {
+    context.events().warn(Diagnostic.warning(summary, Place.NONE, detail));
+  }
+}

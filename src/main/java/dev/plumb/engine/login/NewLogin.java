@@ -1,0 +1,179 @@
+package dev.plumb.engine.login;
+
+import dev.plumb.engine.event.RoundTrip.Cause;
+import dev.plumb.engine.login.LoginAttempts.PossibleLogin;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.HostSessions;
+import dev.plumb.project.playbook.Play;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.Target;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.remote.ssh.LoginRejection;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The login with which a safe apply finds out whether the next run can still reach a host, whatever
+ * has changed there. Used by one thread at a time.
+ */
+public final class NewLogin {
+
+  /** How long a restart of sshd may take. */
+  private static final Duration PATIENCE = Duration.ofSeconds(12);
+
+  private static final int MAX_QUIET_SECONDS = 300;
+  private static final int MAX_PORTS = 3;
+  private static final ShellScript OBSTACLES = ShellScript.of(NewLogin.class, "login-obstacles.sh");
+
+  /** How the login has ended. */
+  public sealed interface Result {
+    /**
+     * @param moved the variables that the next run needs, if the login has another port
+     */
+    record Works(Optional<String> moved) implements Result {}
+
+    /**
+     * @param attempts an indented line for each login that was tried
+     */
+    record Lost(String attempts) implements Result {}
+
+    /** A failure does not show that the run has caused it, or that an undo could help. */
+    record Unknown(String why) implements Result {}
+  }
+
+  private static final Result WORKS = new Result.Works(Optional.empty());
+
+  private RunAs as = RunAs.LOGIN;
+  private boolean isDue;
+  private boolean isWaived;
+  private Optional<PossibleLogin> working = Optional.empty();
+
+  /** Must be called before a call changes the host. */
+  void before(ModuleCall<?, ?> call) {
+    Task task = call.instance().task();
+    isDue |= !task.neverChanges();
+    isWaived |= task.inherited().options().allowLockout();
+    if (call.runAs().user().isPresent()
+        && (as.user().isEmpty() || call.runAs().user().get().value().equals("root"))) {
+      as = call.runAs();
+    }
+  }
+
+  /** Notes that another protection has found out all that a new login could. */
+  void settle(Optional<PossibleLogin> login) {
+    isDue = false;
+    working = login.or(() -> working);
+  }
+
+  /** Returns the last login that has worked. */
+  Optional<PossibleLogin> working() {
+    return working;
+  }
+
+  /** Asks for a login although no task has changed the host since the last one. */
+  public void repeat() {
+    isDue = true;
+  }
+
+  public boolean isDue(HostSession session) {
+    return isDue
+        && !isWaived
+        && session.target().filter(target -> target.kind() == Target.Kind.SSH).isPresent();
+  }
+
+  /** Logs in beside a session, and becomes the user who has changed the host. */
+  public Result attempt(HostSessions sessions, HostSession session, Play play) {
+    isDue = false;
+    Target own = session.target().orElseThrow();
+    boolean isTyped = session.hasTypedLogin();
+    List<PossibleLogin> logins = new ArrayList<>();
+    working.ifPresent(logins::add);
+    logins.add(new PossibleLogin(own, as));
+    sessions
+        .declaredLogin(own.host(), play)
+        .ifPresent(next -> logins.add(new PossibleLogin(next, as)));
+    if (isTyped) {
+      logins.replaceAll(PossibleLogin::unattended);
+    }
+    LoginAttempts attempts = new LoginAttempts(sessions);
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    // It is enough that sshd gets as far as its question.
+    BooleanSupplier asks = () -> isTyped && attempts.hasFailure(LoginRejection::isOfCredentials);
+    if (attempts.once(logins).isPresent() || asks.getAsBoolean()) {
+      return WORKS;
+    }
+    Optional<List<String>> obstacles = obstacles(session);
+    if (obstacles.isEmpty()) {
+      return new Result.Unknown("The open connection has ended too, as in a reboot.");
+    }
+    if (obstacles.get().contains("closing")) {
+      return new Result.Unknown("The host is about to shut down.");
+    }
+    List<PossibleLogin> moved =
+        numbers(obstacles.get(), "port ")
+            .limit(MAX_PORTS)
+            .map(port -> logins.getLast().onPort(Optional.of(port)))
+            .toList();
+    logins.addAll(0, moved);
+    // Each attempt would count against a rate limit again.
+    int quiet = numbers(obstacles.get(), "quiet ").reduce(0, Math::max);
+    int pause = quiet > 0 && moved.isEmpty() ? Math.min(quiet, MAX_QUIET_SECONDS) + 1 : 1;
+    boolean hasWaited = quiet == 0 || moved.isEmpty();
+    while (!attempts.areRejected(logins) && !attempts.hasFailure(LoginRejection::isOfClient)) {
+      sessions.pause(Duration.ofSeconds(pause));
+      Optional<PossibleLogin> found = attempts.once(logins);
+      if (found.isPresent() || asks.getAsBoolean()) {
+        working = found;
+        return new Result.Works(found.filter(moved::contains).map(PossibleLogin::variables));
+      }
+      if (sessions.isInterrupted() || (hasWaited && System.nanoTime() > deadline)) {
+        break;
+      }
+      pause = hasWaited ? pause * 3 : Math.min(quiet, MAX_QUIET_SECONDS) + 1;
+      hasWaited = true;
+    }
+    return verdict(attempts, sessions, session);
+  }
+
+  private static Result verdict(
+      LoginAttempts attempts, HostSessions sessions, HostSession session) {
+    boolean hasPassword = session.loginKey().filter(String::isEmpty).isPresent();
+    if (sessions.isInterrupted()) {
+      return new Result.Unknown("The run was interrupted.");
+    }
+    if (attempts.hasFailure(LoginRejection::isOfClient)
+        || (hasPassword && attempts.hasFailure(LoginRejection::isOfCredentials))) {
+      return new Result.Unknown(
+          "The run may have replaced the host key or the password:\n" + attempts.failures());
+    }
+    return new Result.Lost(attempts.failures());
+  }
+
+  /** Returns the lines of login-obstacles.sh, unless the session is lost. */
+  private Optional<List<String>> obstacles(HostSession session) {
+    try {
+      return session.queryNow(Cause.LOGIN_GUARD, as, Probe.output(OBSTACLES.command().unshared()))
+              instanceof Reading.Observed<String>(String text)
+          ? Optional.of(text.lines().toList())
+          : Optional.empty();
+    } catch (UnreachableException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Stream<Integer> numbers(List<String> lines, String key) {
+    return lines.stream()
+        .filter(line -> line.matches(key + "\\d{1,5}"))
+        .map(line -> Integer.valueOf(line.substring(key.length())))
+        .distinct();
+  }
+}

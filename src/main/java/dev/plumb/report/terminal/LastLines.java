@@ -1,0 +1,134 @@
+package dev.plumb.report.terminal;
+
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.NotUndone;
+import dev.plumb.engine.event.Outage;
+import dev.plumb.value.HostName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The end of a run that has failed: what is down, what was taken back, and one command. */
+final class LastLines {
+
+  private static final int MAX_LINES = 5;
+  private static final int MAX_NAMED = 3;
+  private static final int MAX_WIDTH = 160;
+
+  private LastLines() {}
+
+  private static boolean hasCommand(Event.RunEnded ended) {
+    return !ended.notUndone().isEmpty();
+  }
+
+  static List<String> of(Event.RunEnded ended) {
+    List<String> lines = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
+    if (!ended.stopped().isEmpty()) {
+      skipped.add("Stopped because other hosts failed: " + HostLabel.of(ended.stopped()));
+    }
+    if (!ended.notAttempted().isEmpty()) {
+      skipped.add(
+          "Not attempted because other hosts failed: " + HostLabel.of(ended.notAttempted()));
+    }
+    List<String> hosts = new ArrayList<>(undone(ended.undone()));
+    List<String> command = new ArrayList<>();
+    if (hasCommand(ended)) {
+      NotUndone first = ended.notUndone().getFirst();
+      List<NotUndone> same =
+          ended.notUndone().stream().filter(each -> each.run().equals(first.run())).toList();
+      // An earlier run's changes can stay on a host that is undone.
+      hosts.add(
+          "%s %s changes, because %s."
+              .formatted(
+                  HostLabel.of(same.stream().map(NotUndone::host).toList()),
+                  same.size() == 1 ? "keeps" : "keep",
+                  shortened(first.reason())));
+      command.add("To take back what can be: " + NotUndone.command(same));
+    }
+    // Otherwise the line about the retry file follows.
+    int room = MAX_LINES - 1 - skipped.size();
+    if (hosts.size() >= room) {
+      hosts = List.of(String.join(" ", hosts));
+    }
+    lines.addAll(skipped);
+    lines.addAll(hosts);
+    lines.addAll(outages(ended.outages(), room - hosts.size(), hasCommand(ended)));
+    lines.addAll(command);
+    return lines;
+  }
+
+  private static List<String> undone(SortedMap<HostName, List<String>> undone) {
+    List<String> lines = new ArrayList<>();
+    Map<Boolean, List<HostName>> byCompleteness =
+        undone.keySet().stream().collect(Collectors.groupingBy(host -> undone.get(host).isEmpty()));
+    Optional.ofNullable(byCompleteness.get(true))
+        .ifPresent(hosts -> lines.add(subject(hosts) + " undone."));
+    Optional.ofNullable(byCompleteness.get(false))
+        .ifPresent(
+            hosts ->
+                lines.add(
+                    subject(hosts)
+                        + " partly undone. What remains: "
+                        + some(undone.values().stream().flatMap(List::stream), "; ")));
+    return lines;
+  }
+
+  private static String subject(List<HostName> hosts) {
+    return HostLabel.of(hosts) + (hosts.size() == 1 ? " is" : " are");
+  }
+
+  private static List<String> outages(List<Outage> all, int room, boolean hasCommand) {
+    if (all.size() <= room) {
+      return all.stream()
+          .map(
+              each ->
+                  hasCommand && each.state() == Outage.State.DOWN && !each.command().isEmpty()
+                      ? "%s on %s is down.".formatted(each.service(), each.host())
+                      : each.describe())
+          .toList();
+    }
+    List<String> lines = new ArrayList<>();
+    add(lines, "Down: ", all.stream().filter(Outage::isDown));
+    add(lines, "Working again: ", all.stream().filter(each -> each.state() == Outage.State.BACK));
+    add(
+        lines,
+        "Stopped as before: ",
+        all.stream().filter(each -> each.state() == Outage.State.WITHDRAWN));
+    return lines.size() <= room ? lines : List.of(String.join(" ", lines));
+  }
+
+  private static void add(List<String> lines, String label, Stream<Outage> outages) {
+    Map<String, List<HostName>> hosts =
+        outages.collect(
+            Collectors.groupingBy(
+                Outage::service,
+                LinkedHashMap::new,
+                Collectors.mapping(Outage::host, Collectors.toList())));
+    if (!hosts.isEmpty()) {
+      lines.add(
+          label
+              + some(
+                  hosts.entrySet().stream()
+                      .map(each -> each.getKey() + " on " + HostLabel.of(each.getValue())),
+                  "; ")
+              + ".");
+    }
+  }
+
+  /** The messages above name all of them. */
+  private static String some(Stream<String> texts, String separator) {
+    List<String> all = texts.distinct().toList();
+    return shortened(all.stream().limit(MAX_NAMED).collect(Collectors.joining(separator)))
+        + (all.size() > MAX_NAMED ? separator + "and " + (all.size() - MAX_NAMED) + " more" : "");
+  }
+
+  private static String shortened(String text) {
+    return text.length() > MAX_WIDTH ? text.substring(0, MAX_WIDTH) + "..." : text;
+  }
+}

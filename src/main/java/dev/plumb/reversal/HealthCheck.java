@@ -1,0 +1,298 @@
+package dev.plumb.reversal;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.RunHooks;
+import dev.plumb.engine.Stage;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.hook.Confinement;
+import dev.plumb.engine.hook.PlanGuard;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.ResourceUse;
+import dev.plumb.project.playbook.Play;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.Target;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.HostName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The project's health playbook: each of its tasks that passed before a run must pass after it. */
+final class HealthCheck {
+
+  /** How long a service that was just restarted gets to answer. */
+  private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+  private static final HostName LOCALHOST = new HostName("localhost");
+
+  /**
+   * The answer to a task or to an item of its loop.
+   *
+   * @param key is the same in each run of an unchanged playbook
+   */
+  private record Answer(String key, TaskResult result, boolean hasFailed) {
+    String title() {
+      return "health check \"" + result.title() + "\"";
+    }
+  }
+
+  private final EngineRun run;
+  private final TaskContext context;
+  private final Map<HostName, Set<String>> passed = new ConcurrentHashMap<>();
+
+  private final Set<HostName> reported = new HashSet<>();
+
+  /** By key: the latest answers that have failed, although they did not pass before either. */
+  private final Map<String, Answer> neverPassed = new LinkedHashMap<>();
+
+  HealthCheck(EngineRun run) {
+    this.run = run;
+    this.context = run.shared().tasks();
+  }
+
+  /** Finds out what passes before the first change. */
+  void begin() {
+    if (run.health().isEmpty()) {
+      return;
+    }
+    for (Answer answer : ask(Optional.empty())) {
+      if (answer.hasFailed()) {
+        neverPassed.put(answer.key(), answer);
+      } else {
+        addPassed(answer.result().host(), List.of(answer.key()));
+      }
+    }
+    run.inventory().forgetAdditions();
+  }
+
+  /** Returns the keys of what has passed on a host and on the control machine. */
+  Set<String> passed(HostName host) {
+    Set<String> all = new TreeSet<>(passed.getOrDefault(host, Set.of()));
+    all.addAll(passed.getOrDefault(LOCALHOST, Set.of()));
+    return all;
+  }
+
+  /** Adds what has passed before an earlier run that this one continues. */
+  void resume(HostName host, List<String> keys) {
+    addPassed(host, keys);
+    addPassed(LOCALHOST, keys);
+  }
+
+  private void addPassed(HostName host, List<String> keys) {
+    passed.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).addAll(keys);
+  }
+
+  private boolean isRegression(Answer answer) {
+    return answer.hasFailed()
+        && passed.getOrDefault(answer.result().host(), Set.of()).contains(answer.key());
+  }
+
+  /**
+   * Asks again, and reports what has stopped or begun to work.
+   *
+   * @param only empty for all hosts
+   * @param suspects one of them is at fault for its own answers, and all for those of other hosts
+   * @return those that are at fault
+   */
+  Set<HostRun> compare(Optional<List<HostName>> only, List<HostRun> suspects, Play play) {
+    if (run.health().isEmpty() || suspects.isEmpty() || context.interruption().isRequested()) {
+      return Set.of();
+    }
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    List<Answer> answers = ask(only);
+    for (int pause = 1;
+        answers.stream().anyMatch(this::isRegression)
+            && (pause == 1 || System.nanoTime() < deadline);
+        pause *= 2) {
+      context.sessions().pause(Duration.ofSeconds(pause));
+      answers = ask(only);
+    }
+    Set<HostRun> blamed = new LinkedHashSet<>();
+    for (Answer answer : context.interruption().isRequested() ? List.<Answer>of() : answers) {
+      HostName host = answer.result().host();
+      neverPassed.remove(answer.key());
+      if (!answer.hasFailed()) {
+        run.outages().recovered(host, answer.title());
+      } else if (!isRegression(answer)) {
+        neverPassed.put(answer.key(), answer);
+      } else if (!run.outages().isDown(host, answer.title())) {
+        List<HostRun> own = suspects.stream().filter(each -> each.name().equals(host)).toList();
+        List<HostRun> atFault = own.isEmpty() ? suspects : own;
+        run.outages()
+            .report(
+                host,
+                answer.title(),
+                problem(answer, "Health check failed", "passed before the run, and fails now"),
+                "health",
+                atFault,
+                play);
+        blamed.addAll(atFault);
+        reported.add(host);
+      }
+    }
+    return blamed;
+  }
+
+  /** Asks the undone hosts again, and all whose answers have been reported. */
+  void afterUndo(List<HostRun> hosts, Play play) {
+    List<HostName> asked =
+        Stream.concat(EngineRun.names(hosts).stream(), reported.stream()).toList();
+    Set<HostRun> _ = compare(Optional.of(asked), hosts, play);
+  }
+
+  /** Names the tasks that protect nothing, each on one of its hosts. */
+  void warnOfNeverPassed() {
+    Set<Place> named = new HashSet<>();
+    neverPassed.values().stream()
+        .filter(answer -> named.add(answer.result().place()))
+        .forEach(
+            answer ->
+                context
+                    .events()
+                    .warn(
+                        problem(answer, "Health check does not pass", "fails, as before the run")
+                            .asWarning()));
+  }
+
+  private static Diagnostic problem(Answer answer, String summary, String predicate) {
+    TaskResult result = answer.result();
+    return Diagnostic.error(
+        summary,
+        result.place().withoutText(),
+        "\"%s\" on %s %s.%s"
+            .formatted(
+                result.title(),
+                result.host(),
+                predicate,
+                result
+                    .problem()
+                    .map(why -> "\n" + why.summary() + ": " + why.detail())
+                    .orElse("")));
+  }
+
+  private List<Answer> ask(Optional<List<HostName>> only) {
+    Rules rules = new Rules();
+    Stage stage =
+        Stage.of(
+            sink ->
+                run.beside(
+                        run.health(),
+                        run.options().asking(limit(only)),
+                        RunHooks.NONE.withGuard(rules).confinedBy(rules),
+                        sink)
+                    .acceptingUnknownNames()
+                    .run());
+    List<Answer> answers = new ArrayList<>();
+    Map<String, Integer> repetitions = new HashMap<>();
+    for (TaskResult result : stage.results()) {
+      String task =
+          String.join("\n", result.host().value(), result.place().toString(), result.title());
+      String key =
+          Bytes.utf8(task + repetitions.merge(task, 1, Integer::sum))
+              .sha256()
+              .hex()
+              .substring(0, 12);
+      if (result.status() == Status.UNREACHABLE) {
+        warnOfGap(result);
+      } else if (result.status() != Status.SKIPPED) {
+        // A failure that the playbook ignores or rescues is neither an answer nor a pass.
+        boolean counts =
+            !result.ignored() || rules.passedOver.contains(List.of(result.host(), result.place()));
+        if (counts) {
+          answers.add(new Answer(key, result, result.problem().isPresent()));
+        }
+      }
+    }
+    return answers;
+  }
+
+  private void warnOfGap(TaskResult result) {
+    if (passed.containsKey(result.host())) {
+      context
+          .events()
+          .warn(
+              Diagnostic.warning(
+                  "Health not checked",
+                  result.place().withoutText(),
+                  "The health playbook cannot reach %s.%s"
+                      .formatted(
+                          result.host(),
+                          result.problem().map(why -> " " + why.summary() + ".").orElse(""))));
+    }
+  }
+
+  /** The control machine may ask a site from outside, also under a limit. */
+  private Optional<String> limit(Optional<List<HostName>> only) {
+    return only.or(
+            () ->
+                run.options()
+                    .limit()
+                    .map(
+                        pattern ->
+                            Stream.concat(
+                                    run
+                                        .inventory()
+                                        .current()
+                                        .match(pattern, Place.NONE, _ -> {})
+                                        .stream(),
+                                    Stream.of(LOCALHOST))
+                                .toList()))
+        .map(
+            hosts ->
+                hosts.stream().map(HostName::value).distinct().collect(Collectors.joining(",")));
+  }
+
+  /** Lets each task answer although an earlier one has failed, and no module change a host. */
+  private static final class Rules implements Confinement, PlanGuard {
+    final Set<List<Object>> passedOver = ConcurrentHashMap.newKeySet();
+
+    @Override
+    public Optional<Diagnostic> rejection(HostName host, ModuleCall<?, ?> call) {
+      Footprint footprint = call.footprint();
+      boolean changes =
+          footprint.paths().stream().anyMatch(PathUse::changes)
+              || footprint.resources().stream().anyMatch(ResourceUse::manages);
+      return changes && !call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
+          ? Optional.of(
+              Diagnostic.error(
+                  "Host differs",
+                  "The task would change the host, but a health playbook only reads."))
+          : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> obstacle(Target target) {
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean continuesAfter(HostName host, Task task) {
+      passedOver.add(List.of(host, task.location().place()));
+      return true;
+    }
+
+    @Override
+    public List<HostName> represented() {
+      return List.of();
+    }
+  }
+}

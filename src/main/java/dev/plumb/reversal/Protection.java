@@ -1,0 +1,286 @@
+package dev.plumb.reversal;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.OutageCheck;
+import dev.plumb.engine.PlayRun;
+import dev.plumb.engine.RecordOptions;
+import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.event.Outage;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.undo.DueComparisons;
+import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.project.playbook.Play;
+import dev.plumb.value.HostName;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The stages around the changes of an apply, a repair, a prune or an undo: it looks at the hosts
+ * before and afterwards, and lets {@link FailureUndo} take back what has done harm.
+ */
+final class Protection {
+
+  private final EngineRun run;
+  private final TaskContext context;
+  private final RecordOptions options;
+  private final OutageCheck outages;
+  private final HealthCheck health;
+  private final DueComparisons due;
+  private final InterruptedRuns earlier;
+  private final FailureUndo failures;
+
+  Protection(EngineRun run) {
+    this.run = run;
+    this.context = run.shared().tasks();
+    this.options = run.options().records();
+    this.outages = run.outages();
+    this.health = new HealthCheck(run);
+    this.due = new DueComparisons(context.undo(), context.applied());
+    this.earlier = new InterruptedRuns(run, due, health);
+    this.failures = new FailureUndo(run);
+  }
+
+  /** Must be called before the first change. */
+  void begin() {
+    if (context.mode().check()) {
+      return;
+    }
+    health.begin();
+    if (options.isGuarded()) {
+      context
+          .services()
+          .keepListsWith(
+              (session, as, listing) ->
+                  due.keeping(
+                      new DriftTracker.Owner(session, as),
+                      listing,
+                      health.passed(session.target().orElseThrow().host())));
+    }
+  }
+
+  /**
+   * Judges the hosts of a batch that have failed, and all that a rolling play leaves. Otherwise a
+   * service may be down on its way, until a later play has run.
+   *
+   * @return whether no further batch may start
+   */
+  boolean afterBatch(List<PlayRun> done, List<PlayRun> later) {
+    PlayRun batch = done.getLast();
+    boolean isRolling = batch.target().batches().size() > 1;
+    List<HostRun> hosts =
+        batch.hosts().stream()
+            .filter(host -> (isRolling || host.isFailed()) && !failures.isJudged(host))
+            .toList();
+    if (context.mode().check() || !outages.failsHosts() || hosts.isEmpty()) {
+      return false;
+    }
+    List<PlayRun> otherPlays =
+        later.stream().filter(each -> !each.target().equals(batch.target())).toList();
+    Set<HostName> continuing =
+        otherPlays.stream()
+            .flatMap(each -> each.hosts().stream())
+            .filter(host -> !host.isFailed())
+            .map(HostRun::name)
+            .collect(Collectors.toSet());
+    List<HostRun> finished =
+        hosts.stream().filter(host -> !continuing.contains(host.name())).toList();
+    Set<HostName> failed =
+        Set.copyOf(EngineRun.names(hosts.stream().filter(HostRun::isFailed).toList()));
+    earlier.adopt(hosts);
+    return judge(
+        new Turn(
+            hosts,
+            finished,
+            machine -> otherPlays.isEmpty() || failed.contains(machine),
+            false,
+            done,
+            batch.target().play()));
+  }
+
+  /** Judges all that is left after the tasks of the playbooks. */
+  void afterPlays(List<PlayRun> plays) {
+    List<HostRun> all = List.copyOf(run.shared().hosts().all());
+    if (context.mode().check()) {
+      earlier.name(all);
+    } else if (!plays.isEmpty()) {
+      earlier.adopt(all);
+      context
+          .validations()
+          .runDue(context, all.stream().filter(host -> !run.hasStopped(host.name())).toList());
+      end(all, plays, plays.getLast().target().play());
+    }
+  }
+
+  /**
+   * Judges the hosts of a prune or an undo, which handles the failures of its own steps.
+   *
+   * @param plays those that have the handlers
+   */
+  void afterRestorations(List<Restorations.Work> work, List<PlayRun> plays) {
+    if (!context.mode().check() && !work.isEmpty()) {
+      List<HostRun> hosts = work.stream().map(Restorations.Work::host).toList();
+      failures.leave(hosts.stream().filter(HostRun::isFailed).toList());
+      end(hosts, plays, work.getLast().play());
+    }
+  }
+
+  private void end(List<HostRun> hosts, List<PlayRun> plays, Play last) {
+    boolean _ = judge(new Turn(hosts, hosts, _ -> true, true, plays, last));
+    if (context.interruption().isRequested()) {
+      failures.noteInterruption(hosts);
+    } else {
+      health.warnOfNeverPassed();
+      due.finish(name -> run.host(name).filter(HostRun::isUnreachable).isEmpty());
+    }
+  }
+
+  /**
+   * What is judged at one time.
+   *
+   * @param finished those among the hosts that no later play has
+   * @param isLast whether a new service of a machine must run by now
+   */
+  private record Turn(
+      List<HostRun> hosts,
+      List<HostRun> finished,
+      Predicate<HostName> isLast,
+      boolean isEnd,
+      List<PlayRun> plays,
+      Play play) {}
+
+  /** Returns whether a host has failed in a way that must stop a rolling play. */
+  private boolean judge(Turn turn) {
+    Set<HostRun> byTask =
+        turn.hosts().stream().filter(HostRun::isFailed).collect(Collectors.toSet());
+    Set<HostRun> suspects = new LinkedHashSet<>(turn.hosts());
+    // The protection of the login may start sshd again. After a failure, the undo comes first.
+    logIn(
+        turn.finished().stream().filter(host -> !host.isFailed() || !options.isGuarded()).toList(),
+        turn);
+    suspects.addAll(outages.compare(turn.hosts(), turn.isLast(), turn.play()));
+    // What fails on one host may follow from an outage on another, so that is undone first.
+    undo(failures.harmful(suspects), turn);
+    suspects.addAll(askHealth(turn));
+    List<HostRun> failed = suspects.stream().filter(HostRun::isFailed).toList();
+    undo(failures.select(failed, byTask), turn);
+    logIn(failed, turn);
+    undo(failures.harmful(failed), turn);
+    return failed.stream().anyMatch(host -> !host.isUnreachable() || failures.hasLog(host));
+  }
+
+  private void undo(List<HostRun> hosts, Turn turn) {
+    if (hosts.isEmpty()) {
+      return;
+    }
+
+    List<HostRun> own =
+        hosts.stream().filter(host -> failures.hasLog(host) || earlier.of(host).isEmpty()).toList();
+    failures.undo(own, Optional.empty(), turn.plays(), turn.play());
+    afterUndo(own, turn);
+    for (SavedRun interrupted : earlier.of(hosts)) {
+      List<HostRun> still =
+          hosts.stream()
+              .filter(
+                  host ->
+                      earlier.of(host).contains(interrupted)
+                          && !outages.remaining(host.name()).isEmpty())
+              .toList();
+      failures.undo(still, Optional.of(interrupted), turn.plays(), turn.play());
+      afterUndo(still, turn);
+    }
+    failures.summarize(hosts);
+  }
+
+  private void afterUndo(List<HostRun> hosts, Turn turn) {
+    if (hosts.isEmpty() || context.interruption().isRequested()) {
+      return;
+    }
+    outages.afterUndo(hosts, turn.play());
+    List<HostRun> lockedOut =
+        hosts.stream().filter(host -> outages.isDown(host.name(), Outage.LOGIN)).toList();
+    lockedOut.forEach(host -> host.login().newLogin().repeat());
+    Set<HostRun> lost = logIn(hosts, turn);
+    List<HostRun> reopened = lost.stream().filter(this::restoreFilter).toList();
+    Set<HostRun> stillLost = logIn(reopened, turn);
+    hosts.stream()
+        .filter(host -> reopened.contains(host) ? !stillLost.contains(host) : !lost.contains(host))
+        .forEach(host -> outages.recovered(host.name(), Outage.LOGIN));
+    health.afterUndo(hosts, turn.play());
+  }
+
+  /** No handler loads rules whose file the undo has removed. */
+  private boolean restoreFilter(HostRun host) {
+    if (!due.restoreFilter(host.name())) {
+      return false;
+    }
+    context
+        .events()
+        .warn(
+            Diagnostic.warning(
+                "Packet filter restored",
+                Place.NONE,
+                "The undo has not brought the login on %s back, so plumb has loaded the rules from before the run. What the undo could not take back may load the new ones again at the next boot."
+                    .formatted(host.name())));
+    host.login().newLogin().repeat();
+    return true;
+  }
+
+  /** Returns the hosts that accept no new login. */
+  private Set<HostRun> logIn(List<HostRun> hosts, Turn turn) {
+    if (!options.safe()) {
+      run.logins().confirm(turn.isEnd() ? hosts : List.of());
+      return Set.of();
+    }
+    Map<HostRun, String> lost = run.logins().findLost(hosts, turn.play());
+    hosts.stream()
+        .filter(lost::containsKey)
+        .forEach(
+            host ->
+                outages.report(
+                    host.name(),
+                    Outage.LOGIN,
+                    Diagnostic.error(
+                        "Login lost",
+                        "After the changes, %s accepts no new login:\n%s\nIf the playbook is meant to end plumb's access, add to the task or the play:\n    allow_lockout: true"
+                            .formatted(
+                                host.name(), context.events().masked(lost.getOrDefault(host, "")))),
+                    "login",
+                    List.of(host),
+                    turn.play()));
+    return lost.keySet();
+  }
+
+  private Set<HostRun> askHealth(Turn turn) {
+    List<HostRun> changed =
+        turn.finished().stream()
+            .filter(host -> !host.isUnreachable() && !failures.isUndone(host))
+            .filter(
+                host ->
+                    host.summary().changed() > 0
+                        || failures.hasLog(host)
+                        || !earlier.of(host).isEmpty())
+            .toList();
+    return health.compare(only(changed, turn), changed, turn.play());
+  }
+
+  private static Optional<List<HostName>> only(List<HostRun> hosts, Turn turn) {
+    return Optional.of(EngineRun.names(hosts)).filter(_ -> !turn.isEnd());
+  }
+
+  /** Lets the end of an undo remove what the undone run has left to compare. */
+  void withdraw(SavedRun undone, DriftTracker.Owner owner) {
+    due.withdraw(undone, owner);
+  }
+
+  FailureUndo failures() {
+    return failures;
+  }
+}

@@ -1,0 +1,16 @@
+# title: list the services, and keep the list
+# usage: RUN.PROJECT.HOST COMMAND... <FIRST LINES
+# Prints what the command prints. Root also keeps the packet filter of a host that it reaches by SSH.
+# include packet-filter.sh
+list=$(shift && "$@" </dev/null)
+printf '%s\n' "$list"
+(
+# include undo-directory.sh
+{ cat && printf '%s\n' "$list"; } >"$log_dir/due.new" && mv -f "$log_dir/due.new" "$log_dir/due"
+if [ "$d" = /var/lib/plumb ] && [ "${SSH_CONNECTION-}" ]; then
+  for program in nft iptables ip6tables; do
+    filter_rules $program >"$log_dir/due.$program" || rm -f "$log_dir/due.$program"
+  done
+fi
+) 2>/dev/null
+exit 0

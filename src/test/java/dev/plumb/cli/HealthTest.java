@@ -1,0 +1,112 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The project's own questions before and after a change. */
+@Tag("slow")
+class HealthTest {
+
+  private static final String ANSWERS = "- {name: site answers, command: grep -q good @settings}\n";
+
+  private final Project project;
+
+  HealthTest(@TempDir Path folder) {
+    project = new Project(folder);
+    project.write("plumb.yml", "health: health.yml\n");
+    project.write("settings", "good");
+  }
+
+  private String located(String text) {
+    return text.replace("@", project.path("") + "/");
+  }
+
+  private void health(String tasks) {
+    project.write(
+        "health.yml", located("- hosts: all\n  gather_facts: false\n  tasks:\n" + tasks.indent(4)));
+  }
+
+  private int apply(String content, String... options) {
+    return project.run(
+        "apply",
+        located("- {copy: {dest: \"@settings\", content: %s}, tags: web}".formatted(content)),
+        options);
+  }
+
+  @Test
+  void undoesAChangeAfterWhichATaskFailsThatPassedBefore() {
+    health("- {name: never works, command: 'false'}\n" + ANSWERS);
+
+    assertThat(apply("bad", "--safe", "--tags", "web")).as(project::output).isEqualTo(3);
+
+    assertThat(project.file("settings")).hasContent("good");
+    assertThat(project.output())
+        .contains(
+            "Error: Health check failed",
+            "health check \"site answers\" on localhost failed, and works again.",
+            "\"never works\" on localhost fails, as before the run.");
+  }
+
+  @Test
+  void onlyWarnsWithoutSafe() {
+    health(ANSWERS);
+
+    assertThat(apply("bad")).as(project::output).isZero();
+
+    assertThat(project.output()).contains("Warning: Health check failed");
+    assertThat(project.file("settings")).hasContent("bad");
+  }
+
+  @Test
+  void acceptsAChangeThatRepairsATask() {
+    project.write("settings", "bad");
+    health(ANSWERS);
+
+    assertThat(apply("good", "--safe")).as(project::output).isZero();
+
+    assertThat(project.output()).doesNotContain("Health");
+  }
+
+  @Test
+  void asksAgainWhileAServiceWarmsUp() {
+    health("- shell: grep -q good @settings || test -e @warm || { touch @warm; false; }\n");
+
+    assertThat(apply("better", "--safe")).as(project::output).isZero();
+  }
+
+  @Test
+  void asksOnceIfNothingChangesAndNeverInACheck() {
+    health("- shell: echo >>@asked\n");
+
+    assertThat(apply("good", "--safe")).as(project::output).isZero();
+    assertThat(apply("bad", "--check")).isEqualTo(2);
+    assertThat(apply("bad", "--no-safe")).isZero();
+
+    assertThat(project.file("asked")).hasContent("\n");
+  }
+
+  @Test
+  void letsNoModuleOfItChangeAHost() {
+    health("- copy: {dest: \"@written\", content: x}\n");
+
+    assertThat(apply("better", "--safe")).as(project::output).isZero();
+
+    assertThat(project.file("written")).doesNotExist();
+    assertThat(project.output()).contains("a health playbook only reads");
+  }
+
+  @Test
+  void warnsOfAMissingFileAndRefusesAWrongOne() {
+    assertThat(apply("better", "--safe")).as(project::output).isZero();
+    assertThat(project.output())
+        .contains("Warning: Health not checked", "health.yml does not exist");
+
+    health("- no_such_module: {}\n");
+    assertThat(apply("best", "--safe")).as(project::output).isEqualTo(5);
+    assertThat(project.file("settings")).hasContent("better");
+  }
+}

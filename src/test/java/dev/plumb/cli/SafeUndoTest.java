@@ -1,0 +1,134 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a safe apply takes a failed host back, and what it leaves. */
+class SafeUndoTest {
+
+  private static final String SETTINGS =
+      "- {name: settings, copy: {dest: \"@settings\", content: new}}\n";
+  private static final String FAILURE = "- {name: download, command: test ! -e @mirror-down}\n";
+
+  private final Project project;
+
+  SafeUndoTest(@TempDir Path folder) {
+    project = new Project(folder);
+    project.write("plumb.yml", "safe: true\n");
+    project.write("settings", "old");
+    project.write("mirror-down", "");
+  }
+
+  private int apply(String tasks, String... options) {
+    return project.run("apply", tasks.replace("@", project.path("") + "/"), options);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "- {command: 'true', changed_when: false}\n",
+        "- {command: echo same, register: said, changed_when: said.stdout != 'same'}\n",
+        "- {command: 'false', ignore_errors: true}\n"
+      })
+  void undoesAFailureIfNothingStays(String harmless) {
+    assertThat(apply(SETTINGS + harmless + FAILURE)).as(project::output).isEqualTo(3);
+
+    assertThat(project.file("settings")).as(project::output).hasContent("old");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "- {name: migrate, command: {cmd: touch @schema, creates: \"@schema\"}}\n",
+        "- {name: migrate, command: touch @schema}\n",
+        "- {name: migrate, shell: 'touch @${item}', loop: [schema, index]}\n"
+      })
+  void putsNoFormerFileBesideAChangeThatStays(String lasting) {
+    assertThat(apply(lasting + SETTINGS + FAILURE)).as(project::output).isEqualTo(3);
+
+    assertThat(project.file("settings")).hasContent("new");
+    assertThat(project.output())
+        .contains("localhost keeps changes, because an undo cannot take back \"migrate\"");
+    String last = project.output().lines().toList().getLast();
+    assertThat(project.plumb(last.replaceFirst(".*: plumb ", "").split(" ")))
+        .as(project::output)
+        .isZero();
+    assertThat(project.file("settings")).hasContent("old");
+  }
+
+  @Test
+  void alwaysUndoesOnRequest() {
+    assertThat(apply("- command: touch @schema\n" + SETTINGS + FAILURE, "--undo-on-failure"))
+        .isEqualTo(3);
+
+    assertThat(project.file("settings")).as(project::output).hasContent("old");
+  }
+
+  @Test
+  void reportsTheCommandToScripts() {
+    apply("- command: touch @schema\n" + SETTINGS + FAILURE, "--format", "json");
+
+    assertThat(project.output())
+        .containsPattern("(?s)\"not_undone\".*\"plumb undo [\\d-]+ --partial --limit localhost\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "copy: {dest: \"@key\", content: \"${made.stdout}\"}",
+        "copy: {dest: \"@key\", content: \"KEY=${made.stdout?keep_after(' ')}\"}",
+        "lineinfile: {path: \"@key\", create: true, line: \"${made.stdout}\"}"
+      })
+  void keepsTheOnlyCopyOfWhatACommandHasPrintedOnce(String saving) {
+    String tasks =
+        """
+        - {shell: "touch @store; echo key: 5f2a9c41d07be863", args: {creates: "@store"}, register: made}
+        - {%s, when: made.changed}
+        """
+            .formatted(saving);
+
+    assertThat(apply(tasks + SETTINGS + FAILURE, "--undo-on-failure"))
+        .as(project::output)
+        .isEqualTo(3);
+
+    assertThat(project.file("key")).as(project::output).content().contains("5f2a9c41d07be863");
+    assertThat(project.file("settings")).hasContent("old");
+  }
+
+  @Test
+  void keepsAGeneratedKeyOnlyBesideAChangeThatStays() {
+    String key = "- openssl_privatekey: {path: \"@key\", type: Ed25519}\n";
+
+    assertThat(apply(key + "- fail: {}", "--undo-on-failure")).as(project::output).isEqualTo(3);
+    assertThat(project.file("key")).doesNotExist();
+
+    assertThat(apply(key + "- command: touch @encrypted\n- fail: {}", "--undo-on-failure"))
+        .isEqualTo(3);
+    assertThat(project.file("key")).as(project::output).exists();
+  }
+
+  @Test
+  void endsWithAtMostFiveShortLines() {
+    String commands =
+        IntStream.range(0, 30)
+            .mapToObj(
+                number ->
+                    "- {name: a long name of command %d, command: 'true'}\n".formatted(number))
+            .collect(Collectors.joining());
+
+    apply(commands + SETTINGS + FAILURE, "--undo-on-failure");
+
+    assertThat(project.output().replaceFirst("(?s).*\nlocalhost : [^\n]*\n", "").lines())
+        .hasSizeBetween(1, 5)
+        .allMatch(line -> line.length() < 220)
+        .anyMatch(line -> line.endsWith("and 28 more"));
+  }
+}

@@ -1,0 +1,141 @@
+package dev.plumb.lab;
+
+import static dev.plumb.lab.LabHosts.output;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The login at the end of a safe apply, under real packet filters. */
+@OnTheLab
+class NewLoginLabTest {
+
+  private static final String HOST = "node1";
+  private static final String RULES =
+      """
+      *filter
+      :INPUT ACCEPT [0:0]
+      -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT
+      -A INPUT -p tcp --dport %d -j ACCEPT
+      -A INPUT -p tcp --syn -j REJECT --reject-with tcp-reset
+      COMMIT
+      """;
+  private static final String FIREWALL =
+      """
+      - hosts: node1
+        gather_facts: false
+        tasks:
+          - {copy: {src: rules, dest: /run/rules.v4}, notify: load}
+        handlers:
+          - {name: load, command: iptables-restore /run/rules.v4}
+      """;
+
+  /** What "ufw limit" does. */
+  private static final String LIMIT =
+      """
+      iptables -A INPUT -p tcp --dport 22 --syn -m recent --set
+      iptables -A INPUT -p tcp --dport 22 --syn -m recent --update --seconds %d --hitcount %d -j REJECT
+      """;
+
+  @TempDir Path folder;
+
+  @AfterEach
+  void reset() {
+    LabHosts.lab("reset", HOST).endedWith(0);
+  }
+
+  private LabHosts.Ran firewall(int port, String... options) throws IOException {
+    Files.writeString(folder.resolve("rules"), RULES.formatted(port));
+    Path site = Files.writeString(folder.resolve("site.yml"), FIREWALL);
+    return LabHosts.plumb(
+        Stream.concat(Stream.of("apply", site.toString()), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void undoesRulesThatCloseThePort() throws IOException {
+    firewall(22, "--safe").endedWith(0);
+
+    assertThat(firewall(2222, "--safe").endedWith(3).out())
+        .contains("Error: Login lost", "the login on node1 failed, and works again.");
+    assertThat(output(HOST, "iptables -S")).contains("--dport 22 ");
+  }
+
+  @Test
+  void takesBackFirstRulesThatNoHandlerCanUnload() throws IOException {
+    assertThat(firewall(2222, "--safe").endedWith(3).out())
+        .contains("Packet filter restored", "the login on node1 failed, and works again.");
+    assertThat(output(HOST, "iptables -S")).doesNotContain("REJECT");
+  }
+
+  @Test
+  void undoesAModeThatMakesSshdIgnoreTheKeys() {
+    String tasks = "- {file: {path: /home/deploy, mode: '0777'}, become: true}";
+
+    LabHosts.apply(folder, HOST, tasks, "--safe", "-e", "ansible_user=deploy").endedWith(3);
+
+    assertThat(output("deploy@" + HOST, "sudo id -un")).isEqualTo("root");
+  }
+
+  @Test
+  void waitsForARateLimit() {
+    output(HOST, LIMIT.formatted(15, 2));
+
+    assertThat(
+            LabHosts.apply(folder, HOST, "- copy: {dest: /run/note, content: x}", "--safe")
+                .endedWith(0)
+                .out())
+        .doesNotContain("Warning");
+  }
+
+  @Test
+  void followsAPortThatMovesWithoutTheSettingsOfSshd() {
+    String tasks =
+        """
+        - copy: {dest: /etc/default/ssh, content: "SSHD_OPTS=-p2222\\n"}
+        - service: {name: ssh, state: restarted}
+        """;
+
+    assertThat(LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(0).out())
+        .contains("ansible_port: 2222");
+  }
+
+  @Test
+  void respectsAPlaybookThatMeansToEndTheAccess() {
+    String tasks = "- {command: iptables -A INPUT -p tcp --syn -j REJECT, allow_lockout: true}";
+
+    LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"root", "deploy"})
+  void prunesKeysWithoutALoginForEach(String user) throws IOException {
+    output(
+        HOST,
+        "for n in 1 2 3 4 5 6; do ssh-keygen -qt ed25519 -N '' -C former -f /run/key$n; done; cat /run/key?.pub >>~%s/.ssh/authorized_keys\n"
+                .formatted(user)
+            + LIMIT.formatted(30, 6));
+    Path site =
+        Files.writeString(
+            folder.resolve("site.yml"),
+            """
+            - hosts: node1
+              vars: {plumb_exclusive: {authorized_keys: [%s]}}
+              tasks:
+                - authorized_key: {user: %1$s, key: "${file(ansible_ssh_private_key_file + '.pub')}"}
+            """
+                .formatted(user));
+
+    String shown = LabHosts.plumb("apply", site.toString(), "--prune").endedWith(0).out();
+
+    assertThat(shown.lines().filter(line -> line.startsWith("changed") && line.contains("former")))
+        .hasSize(6);
+  }
+}
