@@ -323,6 +323,11 @@ public final class HostRun implements HandlerHost {
     return rescued;
   }
 
+  /** Records a failure that is found after the tasks, so that no rescue handles it. */
+  void failAfterTasks() {
+    boolean _ = blockState.recordFailure(List.of(), false);
+  }
+
   /** Records a failure of another host that ran a task on behalf of this one. */
   void shareFailure(TaskInstance instance, Outcome outcome) {
     isStoppedByOther = !recordFailure(instance, outcome);

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Applies a call of a task module: probes, plans, sends the steps and verifies the result. */
 final class ModuleRun<S extends Record, T> {
@@ -124,10 +125,14 @@ final class ModuleRun<S extends Record, T> {
     return switch (plan) {
       case Plan.InSync<T> _ -> inSync(state, waited);
       case Plan.Needed<T>(var changes, _) ->
-          labelled(change(onHost.withFileTexts(changes), state), plan, state, true);
+          labelled(
+              validated(plan, state, () -> change(onHost.withFileTexts(changes), state)),
+              plan,
+              state,
+              true);
       case Plan.Action<T>(var changes, var verdict) ->
           labelled(
-              action(onHost.withFileTexts(changes), state),
+              validated(plan, state, () -> action(onHost.withFileTexts(changes), state)),
               plan,
               state,
               verdict == Plan.CheckVerdict.DUE && !(call.spec() instanceof FetchesNewest));
@@ -136,6 +141,10 @@ final class ModuleRun<S extends Record, T> {
       case Plan.Blocked<T>(Diagnostic reason, _) -> onHost.failed(reason, state, List.of());
       case Plan.Refused<T>(Diagnostic reason, _) -> Outcome.refused(reason);
     };
+  }
+
+  private Outcome validated(Plan<T> plan, T state, Supplier<Outcome> steps) {
+    return context.validations().around(onHost, () -> Impact.of(call, module, state, plan), steps);
   }
 
   /**
@@ -513,7 +522,8 @@ final class ModuleRun<S extends Record, T> {
     @Override
     public boolean permits(ModuleCall<?, ?> call) {
       return context.gate().rejection(host.name(), call).isEmpty()
-          && !context.services().dead().holdsBack(host.name(), call);
+          && !context.services().dead().holdsBack(host.name(), call)
+          && !context.validations().needsOwnTurn(host, call);
     }
 
     @Override

@@ -1,15 +1,10 @@
 package dev.plumb.engine.task;
 
-import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.engine.event.Event;
-import dev.plumb.engine.event.Excuse;
-import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.Query;
-import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.validation.FutureHost;
 import dev.plumb.engine.validation.ValidatorVerdict;
@@ -18,19 +13,16 @@ import dev.plumb.engine.validation.ViewEntry.Validator;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.HostName;
-import dev.plumb.value.Redaction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
 /**
  * Connects the tasks of a check with the views of their hosts, and reports the verdicts.
@@ -38,13 +30,15 @@ import java.util.stream.Collectors;
  */
 public final class Validations {
 
-  private static final int MAX_LINES = 20;
-  private static final String HIDDEN = "(hidden by no_log)";
-
   private final boolean isEnabled;
   private final Map<PendingChanges, FutureHost> machines = new ConcurrentHashMap<>();
-  private final Set<ValidationResult> results = Collections.synchronizedSet(new LinkedHashSet<>());
-  private Optional<Validations> check = Optional.empty();
+  private final ValidationReport report = new ValidationReport();
+
+  /** In a safe apply. */
+  private Optional<DueValidations> due = Optional.empty();
+
+  /** In the check before a safe apply: the apply's. */
+  private Optional<Validations> apply = Optional.empty();
 
   /**
    * @param isEnabled whether validators run; otherwise they are only counted
@@ -58,7 +52,8 @@ public final class Validations {
    * must be called before the check runs.
    */
   public void continueAfter(Validations check) {
-    this.check = Optional.of(check);
+    due = Optional.of(new DueValidations(report));
+    check.apply = Optional.of(this);
   }
 
   /**
@@ -68,14 +63,26 @@ public final class Validations {
    * @return the hosts that have failed by it
    */
   public List<HostRun> runDue(TaskContext context, List<HostRun> hosts) {
-    return List.of();
+    return due.isEmpty() || context.interruption().isRequested()
+        ? List.of()
+        : due.get().finish(context, hosts);
+  }
+
+  /** Sends the steps of a call in an apply, unless a service would load files that it rejects. */
+  Outcome around(HostCall<?, ?> onHost, Supplier<Impact> impact, Supplier<Outcome> steps) {
+    return due.isEmpty() ? steps.get() : due.get().around(onHost, impact.get(), steps);
+  }
+
+  /** Returns whether a validator must see the host before a call changes it. */
+  boolean needsOwnTurn(HostRun host, ModuleCall<?, ?> call) {
+    return due.isPresent() && due.get().needsOwnTurn(host, call);
   }
 
   private FutureHost machine(HostSession session) {
     return machines.computeIfAbsent(session.pendingChanges(), _ -> new FutureHost(session));
   }
 
-  private static Source source(HostTask task, boolean hidden) {
+  static Source source(HostTask task, boolean hidden) {
     return new Source(
         task.instance(),
         task.context().expressions().name(task.instance(), task.host().vars()),
@@ -86,6 +93,7 @@ public final class Validations {
   void begin(HostCall<?, ?> onHost) {
     if (isEnabled && onHost.call().hasQuestions()) {
       machine(onHost.session()).reachedBy(onHost.session(), onHost.call().runAs());
+      machine(onHost.session()).declare(onHost.call().footprint());
     }
   }
 
@@ -97,12 +105,12 @@ public final class Validations {
         FutureHost.validatorsOf(impact)
             .forEach(
                 title ->
-                    results.add(
-                        new ValidationResult(
-                            task.host().name(),
-                            onHost.call().noLog() ? HIDDEN : title,
-                            ValidationResult.Kind.SKIPPED,
-                            "")));
+                    report.add(
+                        task.host().name(),
+                        title,
+                        onHost.call().noLog(),
+                        ValidationResult.Kind.SKIPPED,
+                        ""));
       }
       return Optional.empty();
     }
@@ -138,7 +146,7 @@ public final class Validations {
     }
   }
 
-  private static boolean handlesFailure(Task task) {
+  static boolean handlesFailure(Task task) {
     return task.failedWhen().isPresent()
         || task.inherited().ignoreErrors().isPresent()
         || task.location().blocks().stream().anyMatch(at -> at.block().hasRescue());
@@ -206,90 +214,42 @@ public final class Validations {
           .executor()
           .runUntilBlocked(
               List.copyOf(machines.values()),
-              machine -> verdicts.addAll(machine.finish(isComplete)));
+              machine -> {
+                List<ValidatorVerdict> own = machine.finish(isComplete);
+                verdicts.addAll(own);
+                own.forEach(verdict -> handOver(verdict, machine.usual(verdict.title())));
+              });
       verdicts.sort(Comparator.comparing(verdict -> verdict.source().host()));
-      Map<TaskInstance, List<ValidatorVerdict>> byTask =
-          verdicts.stream()
-              .filter(verdict -> verdict.result() != ValidationResult.Kind.PASSED)
-              .collect(
-                  Collectors.groupingBy(
-                      verdict -> verdict.source().task(), LinkedHashMap::new, Collectors.toList()));
-      byTask.forEach(
-          (instance, ofTask) -> {
-            context
-                .events()
-                .publish(
-                    new Event.TaskStarted(
-                        ofTask.getFirst().source().name(),
-                        instance.task().module(),
-                        instance.task().location().place()));
-            ofTask.stream()
-                .filter(verdict -> verdict.result() == ValidationResult.Kind.FAILED)
-                .forEach(verdict -> fail(verdict, context, hosts));
-          });
+      List<HostRun> _ =
+          ValidationReport.fail(
+              verdicts.stream()
+                  .filter(verdict -> verdict.result() != ValidationResult.Kind.PASSED)
+                  .toList(),
+              context,
+              name -> hosts.find(name).orElseThrow(),
+              verdict -> failure(verdict, context));
       verdicts.forEach(verdict -> note(verdict, context));
     }
-    check.ifPresent(earlier -> results.addAll(earlier.results));
-    if (!results.isEmpty()) {
-      context
-          .events()
-          .publish(
-              new Event.Validated(
-                  results.stream().sorted(Comparator.comparing(ValidationResult::host)).toList()));
-    }
+    apply.ifPresent(later -> later.report.addAll(report));
+    report.publish(context);
   }
 
-  private static void fail(ValidatorVerdict verdict, TaskContext context, RunHosts hosts) {
-    Source source = verdict.source();
-    HostRun host = hosts.find(source.host()).orElseThrow();
-    context
-        .events()
-        .taskEvents(source.task(), source.name(), host)
-        .ended(failure(verdict, context), Excuse.NONE, source.hidden());
-    host.count(Status.FAILED, Excuse.NONE);
+  private void handOver(ValidatorVerdict verdict, Optional<Validator> usual) {
+    apply.flatMap(later -> later.due).ifPresent(later -> later.checked(verdict, usual));
   }
 
-  private static Outcome failure(ValidatorVerdict verdict, TaskContext context) {
-    return Outcome.failed(
-        Diagnostic.error(
-            ValidationResult.FAILURE,
-            verdict.source().hidden()
-                ? HIDDEN
-                : "%s rejects the pending files; %s"
-                    .formatted(verdict.title(), details(verdict, context))));
-  }
-
-  private static String details(ValidatorVerdict verdict, TaskContext context) {
-    String whole =
-        verdict.reason()
-            + (verdict.output().isEmpty()
-                ? ""
-                : ":\n" + context.events().maskedByWord(String.join("\n", verdict.output())));
-    return context
-        .events()
-        .masked(whole)
-        .lines()
-        .limit(MAX_LINES)
-        .map(Redaction::withoutControls)
-        .collect(Collectors.joining("\n    "));
+  private Outcome failure(ValidatorVerdict verdict, TaskContext context) {
+    return ValidationReport.failure(
+        verdict,
+        context,
+        "pending",
+        apply.isPresent()
+            ? "\nIf the files are right, apply them with --no-safe."
+            : "\nIf the files are right, check them with --no-validate.");
   }
 
   private void note(ValidatorVerdict verdict, TaskContext context) {
-    Source source = verdict.source();
-    String title = source.hidden() ? HIDDEN : verdict.title();
-    boolean isOpen =
-        verdict.result() == ValidationResult.Kind.NOT_VALIDATED
-            || verdict.result() == ValidationResult.Kind.EXISTING_ERROR;
-    String reason = !isOpen ? "" : source.hidden() ? HIDDEN : details(verdict, context);
-    results.add(new ValidationResult(source.host(), title, verdict.result(), reason));
-    if (isOpen) {
-      context
-          .events()
-          .warn(
-              Diagnostic.warning(
-                  "Not validated",
-                  source.task().task().location().place().withoutText(),
-                  title + ": " + reason));
-    }
+    report.add(verdict, context);
+    ValidationReport.warn(verdict, context);
   }
 }

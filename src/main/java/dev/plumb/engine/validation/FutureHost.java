@@ -10,11 +10,10 @@ import dev.plumb.engine.validation.ViewEntry.Edit;
 import dev.plumb.engine.validation.ViewEntry.Gap;
 import dev.plumb.engine.validation.ViewEntry.Source;
 import dev.plumb.engine.validation.ViewEntry.Validator;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.remote.Command;
-import dev.plumb.remote.Exec;
+import dev.plumb.module.PathUse;
 import dev.plumb.remote.RunAs;
-import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
@@ -22,7 +21,6 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,13 +43,21 @@ import java.util.stream.Stream;
 public final class FutureHost {
 
   private static final int MAX_BYTES = 16 << 20;
-  private static final Duration DOWNLOAD_LIMIT = Duration.ofMinutes(2);
+  private static final Pattern OF_SSHD =
+      Pattern.compile("/etc/ssh/sshd_config(\\.d/[^/]+\\.conf)?");
 
   private final List<ViewEntry> entries = new ArrayList<>();
   private final Set<Integer> waiting = new TreeSet<>();
   private final Map<String, Validator> usual = new LinkedHashMap<>();
   private final List<ValidatorVerdict> withoutContent = new ArrayList<>();
   private final RestartedFiles restarted = new RestartedFiles();
+
+  /** The files and trees of sshd whose content a task keeps, also if they are in sync. */
+  private final Set<String> declared = new LinkedHashSet<>();
+
+  /** The tasks whose commands are known. */
+  private final Set<TaskInstance> commands = new HashSet<>();
+
   private HostSession session;
   private RunAs viewer = RunAs.LOGIN;
   private long bytes;
@@ -66,6 +73,40 @@ public final class FutureHost {
       session = other;
       viewer = user.equals(HostView.ROOT) ? user : viewer;
     }
+  }
+
+  /** Notes the files of a task: the playbook may override one of its own on purpose. */
+  public synchronized void declare(Footprint footprint) {
+    for (PathUse use : footprint.paths()) {
+      String path = use.path().value();
+      boolean keepsContent =
+          switch (use.access()) {
+            case WRITES, EDITS, CREATES, LINK -> true;
+            case NEEDS, READS, DIRECTORY, REMOVES, ADJUSTS, AFFECTS -> false;
+          };
+      if (keepsContent
+          && (OF_SSHD.matcher(path).matches() || (use.tree() && path.startsWith("/etc/ssh")))) {
+        declared.add(path);
+      }
+    }
+  }
+
+  /** Returns the usual validator with a title, if a pending file has it. */
+  public synchronized Optional<Validator> usual(String title) {
+    return Optional.ofNullable(usual.get(title));
+  }
+
+  /** Returns the titles that a check can give to the validators that a plan runs itself. */
+  public static List<String> ownValidatorsOf(Source source, Impact impact) {
+    List<String> titles = new ArrayList<>();
+    for (Step step : impact.steps()) {
+      if (step instanceof Step.Write write && write.validate().isPresent()) {
+        titles.add(write.validate().get().toString().replace("%s", write.path().value()));
+        titles.add("validate for " + write.path());
+        titles.add("validate for \"" + source.name() + "\"");
+      }
+    }
+    return titles;
   }
 
   /** Returns the titles of the validators that a plan would get. */
@@ -123,6 +164,7 @@ public final class FutureHost {
             restarted.addFile(source, edit.path().value(), handlers);
           }
         }
+        case Gap gap when gap.kind() == Gap.Kind.COMMAND && commands.contains(source.task()) -> {}
         case Gap gap -> {
           entries.add(gap);
           if (gap.kind() == Gap.Kind.FILE) {
@@ -158,12 +200,7 @@ public final class FutureHost {
     for (KnownProgram program : KnownProgram.ALL) {
       program
           .subjectOf(path)
-          .map(
-              subject ->
-                  program.validator(
-                      source,
-                      subject,
-                      program.equals(KnownProgram.SSHD) ? filesOfSshd() : List.of()))
+          .map(subject -> program.validator(source, subject, List.of()))
           .ifPresent(
               validator -> {
                 if (isWritten) {
@@ -175,6 +212,16 @@ public final class FutureHost {
     }
   }
 
+  /** Gives the validator of sshd its arguments, which only the last task completes. */
+  private Validator withFiles(Validator validator) {
+    return validator.program().equals(Optional.of(KnownProgram.SSHD))
+        ? KnownProgram.SSHD.validator(
+            validator.source(),
+            "",
+            Stream.concat(Stream.of(String.join("\n", declared)), filesOfSshd().stream()).toList())
+        : validator;
+  }
+
   private List<String> filesOfSshd() {
     return entries.stream()
         .flatMap(
@@ -182,7 +229,7 @@ public final class FutureHost {
                 entry instanceof Edit edit && edit.operation() == ViewEntry.Operation.WRITE
                     ? Stream.of(edit.path().value())
                     : Stream.empty())
-        .filter(path -> path.matches("/etc/ssh/sshd_config(\\.d/[^/]+\\.conf)?"))
+        .filter(OF_SSHD.asMatchPredicate())
         .distinct()
         .toList();
   }
@@ -197,11 +244,15 @@ public final class FutureHost {
   /** Adds a task of which only the words of its command or arguments are known. */
   public synchronized void addUnplanned(Source source, List<String> words) {
     restarted.addCommand(source, words);
+    commands.add(source.task());
     for (Gap gap : PlanEntries.unplanned(source, words)) {
       entries.add(gap);
       if (gap.kind() == Gap.Kind.FILE
           && !source.task().task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
         addUsual(source, gap.name(), true);
+        if (OF_SSHD.matcher(gap.name()).matches()) {
+          declared.add(gap.name());
+        }
       }
     }
     addWithoutContent(source, "\"" + source.name() + "\"");
@@ -230,6 +281,7 @@ public final class FutureHost {
    */
   public synchronized List<ValidatorVerdict> finish(Predicate<HostName> isComplete) {
     List<ValidatorVerdict> verdicts = new ArrayList<>(withoutContent);
+    usual.replaceAll((_, validator) -> withFiles(validator));
     for (Validator validator : usual.values()) {
       if (isComplete.test(validator.source().host())) {
         add(validator);
@@ -295,7 +347,7 @@ public final class FutureHost {
       } else if (entries.get(i) instanceof Edit edit && view.lacking().contains(i)) {
         gaps.add(new Gap(edit.source(), Gap.Kind.FILE, edit.path().value()));
       } else if (numbers.contains(i)) {
-        judgements.put(i, new Judgement(entries, i, List.copyOf(gaps), view, this::bring));
+        judgements.put(i, new Judgement(entries, i, List.copyOf(gaps), view));
       }
     }
     Set<Integer> rejected =
@@ -312,29 +364,6 @@ public final class FutureHost {
     Map<Integer, ValidatorVerdict> verdicts = new TreeMap<>();
     judgements.forEach((number, judgement) -> verdicts.put(number, judgement.verdict(now)));
     return verdicts;
-  }
-
-  /** Looks into the packages, in a view of their own. */
-  private Optional<Boolean> bring(List<String> packages, List<String> paths) {
-    Command command =
-        ShellScript.of(FutureHost.class, "package-files.sh")
-            .command(
-                Stream.concat(Stream.of(String.join(" ", paths)), packages.stream())
-                    .toArray(String[]::new))
-            .withTimeout(DOWNLOAD_LIMIT);
-    Validator question =
-        new Validator(
-            entries.getFirst().source(),
-            "",
-            command,
-            HostView.ROOT,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-    return Optional.ofNullable(
-            ask(List.of(question), Set.of(0), List.of(false)).getFirst().results().get(0))
-        .filter(answer -> answer.status() <= 1)
-        .map(Exec.Exited::succeeded);
   }
 
   /**

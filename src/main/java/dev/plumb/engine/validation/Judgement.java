@@ -41,19 +41,13 @@ final class Judgement {
   /**
    * @param gaps those before the validator
    */
-  Judgement(
-      List<ViewEntry> entries,
-      int number,
-      List<Gap> gaps,
-      HostView view,
-      RejectionCause.PackageContents packages) {
+  Judgement(List<ViewEntry> entries, int number, List<Gap> gaps, HostView view) {
     this.number = number;
     this.validator = (Validator) entries.get(number);
     this.view = view;
     this.earlier = entries.subList(0, number);
     this.gaps = gaps;
-    this.doubt =
-        Optional.ofNullable(view.results().get(number)).flatMap(result -> doubt(result, packages));
+    this.doubt = Optional.ofNullable(view.results().get(number)).flatMap(this::doubt);
   }
 
   static boolean asksLiveState(Validator validator) {
@@ -90,7 +84,7 @@ final class Judgement {
               : view.problem(),
           List.of());
     }
-    List<String> errors = errors(result);
+    List<String> errors = validator.errors(result);
     boolean rejects = !result.succeeded() || !errors.isEmpty();
     if (doubt.isPresent()) {
       // Of a program that is missing, the message is the reason.
@@ -112,7 +106,7 @@ final class Judgement {
     boolean isOld =
         before != null
             && (result.succeeded() || before.status() == result.status())
-            && comparable(errors(before)).containsAll(comparable(errors));
+            && covers(validator.errors(before), errors);
     // An apply fails at a task's own validator, however old the error is.
     boolean stopsApply =
         validator.subject().isEmpty() && (validator.file().isPresent() || answer.isPresent());
@@ -131,19 +125,14 @@ final class Judgement {
   /** Returns whether the verdict depends on how the host is now. */
   boolean needsComparison() {
     Exec.Exited result = view.results().get(number);
-    return result != null && (!result.succeeded() || !errors(result).isEmpty()) && doubt.isEmpty();
+    return result != null
+        && (!result.succeeded() || !validator.errors(result).isEmpty())
+        && doubt.isEmpty();
   }
 
-  private List<String> errors(Exec.Exited result) {
-    List<String> lines = HostView.lines(result);
-    return !result.succeeded()
-        ? lines
-        : lines.stream()
-            .filter(
-                line ->
-                    validator.subject().filter(line::contains).isPresent()
-                        && validator.program().orElseThrow().errors().matcher(line).find())
-            .toList();
+  /** Returns whether other messages have each of some errors. */
+  static boolean covers(List<String> others, List<String> errors) {
+    return comparable(others).containsAll(comparable(errors));
   }
 
   /** Drops times, process IDs and line numbers, which differ for the same error. */
@@ -161,18 +150,13 @@ final class Judgement {
         && (result.status() != before.status() || inputs().findAny().isPresent());
   }
 
-  private Optional<String> doubt(Exec.Exited result, RejectionCause.PackageContents packages) {
-    String output = String.join("\n", errors(result));
+  private Optional<String> doubt(Exec.Exited result) {
+    String output = String.join("\n", validator.errors(result));
     boolean rejects = !result.succeeded() || !output.isEmpty();
     Optional<Gap> cause =
         rejects
-            ? new RejectionCause(
-                    validator,
-                    output,
-                    view.absent().getOrDefault(number, List.of()),
-                    edits().toList(),
-                    packages)
-                .among(gaps)
+            ? new Absence(validator, output, view.absent().getOrDefault(number, List.of()))
+                .broughtBy(gaps)
             : Optional.empty();
     Optional<String> gap =
         cause
@@ -208,7 +192,7 @@ final class Judgement {
               .program()
               .filter(program -> program.resources().matcher(gap.name()).find())
               .isPresent();
-      case PLACE, ACCOUNT, INSTALLATION, LOCAL_INSTALLATION, WORD, UNKNOWN_TASKS, COMMAND -> false;
+      case PLACE, ACCOUNT, PACKAGE, START, COMMAND -> false;
     };
   }
 

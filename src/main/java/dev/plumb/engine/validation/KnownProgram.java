@@ -16,7 +16,9 @@ import java.util.stream.Stream;
  * @param files the paths that it reads; the first group, if any, is the subject
  * @param commands finds its validator in the command of a task
  * @param resources finds the resources whose change can alter its verdict
- * @param errors finds the messages that count as a rejection despite status 0
+ * @param errors finds the messages that no pending change can explain. With status 0, the program
+ *     works with the files, and only a check rejects them
+ * @param units the names of its service, if that fails to start or reload with rejected files
  */
 public record KnownProgram(
     String title,
@@ -24,7 +26,8 @@ public record KnownProgram(
     Pattern files,
     Pattern commands,
     Pattern resources,
-    Pattern errors) {
+    Pattern errors,
+    List<String> units) {
 
   private static final String NOTHING = "(?!)";
   private static final String FILE = "$1";
@@ -37,7 +40,8 @@ public record KnownProgram(
           "nginx(?= (.* )?-q?[tT])",
           "package .*nginx",
           // nginx starts, but one of the sites is not served.
-          "conflicting server name \"[^_\"]");
+          "conflicting server name \"[^_\"]",
+          "nginx");
 
   static final KnownProgram SYSTEMD =
       of(
@@ -56,7 +60,9 @@ public record KnownProgram(
           "/etc/ssh/sshd_config(?:\\.d(?:/.*)?)?",
           "sshd(?= (.* )?-[tT])",
           "package (openssh|ssh$)",
-          NOTHING);
+          " has no effect, because ",
+          "ssh",
+          "sshd");
 
   static final KnownProgram CRON =
       of(
@@ -65,7 +71,17 @@ public record KnownProgram(
           "(/etc/crontab|/etc/cron\\.d/[\\w-]+)",
           NOTHING,
           NOTHING,
-          NOTHING);
+          ":\\d+: ");
+
+  private static final KnownProgram FAIL2BAN =
+      of(
+          "fail2ban-client -t",
+          "fail2ban-client -t",
+          "/etc/fail2ban/.+",
+          "fail2ban-client(?= (.* )?(-t|--test))",
+          "package fail2ban",
+          NOTHING,
+          "fail2ban");
 
   static final List<KnownProgram> ALL =
       List.of(
@@ -77,7 +93,9 @@ public record KnownProgram(
               "/etc/(?:apache2|httpd)(?:/.*)?",
               "(apache2?ctl|httpd)(?= (.* )?(-t|configtest))",
               "package .*(apache|httpd|mod_|php)|Apache module",
-              NOTHING),
+              NOTHING,
+              "apache2",
+              "httpd"),
           // Debian's unit reads conf.d only if it is configured to.
           of(
               "haproxy -c",
@@ -88,7 +106,8 @@ public record KnownProgram(
               "/etc/haproxy(?:/.*)?",
               "haproxy(?= (.* )?-c)",
               "package haproxy",
-              NOTHING),
+              NOTHING,
+              "haproxy"),
           SSHD,
           // Without -f, visudo also rejects file modes that sudo accepts.
           of(
@@ -107,21 +126,14 @@ public record KnownProgram(
               "postgres(?= (.* )?-C)",
               "package postgresql|locale",
               NOTHING),
-          // A log that does not exist yet is no error of the configuration.
           of(
               "logrotate -d",
-              "command -v logrotate >/dev/null || exit 127; ! logrotate -d -s /dev/null /etc/logrotate.conf 2>&1 | grep -E '^error: |^warning: .*unknown option' | grep -v '^error: stat of '",
+              script("logrotate-files.sh"),
               "/etc/logrotate\\.(?:conf|d/.+)",
               "logrotate(?= (.* )?(-d|--debug))",
               "package logrotate",
-              NOTHING),
-          of(
-              "fail2ban-client -t",
-              "fail2ban-client -t",
-              "/etc/fail2ban/.+",
-              "fail2ban-client(?= (.* )?(-t|--test))",
-              "package fail2ban",
-              NOTHING),
+              "unknown option|duplicate log entry"),
+          FAIL2BAN,
           CRON,
           unread(
               "/etc/cron\\.d/[^/.][^/]*\\.[^/]*",
@@ -147,14 +159,21 @@ public record KnownProgram(
   }
 
   private static KnownProgram of(
-      String title, String script, String files, String commands, String resources, String errors) {
+      String title,
+      String script,
+      String files,
+      String commands,
+      String resources,
+      String errors,
+      String... units) {
     return new KnownProgram(
         title,
         script,
         Pattern.compile(files),
         Pattern.compile("(^|[ /])" + commands),
         Pattern.compile(resources),
-        Pattern.compile(errors));
+        Pattern.compile(errors),
+        List.of(units));
   }
 
   static Optional<KnownProgram> runBy(Command command) {
@@ -177,18 +196,43 @@ public record KnownProgram(
     return equals(SYSTEMD) || equals(CRON) || title.equals(FILE);
   }
 
+  List<String> unitsOf(String subject) {
+    return equals(SYSTEMD) ? List.of(ServiceControl.stem(subject)) : units;
+  }
+
+  /** Returns whether systemctl reports that failure. fail2ban exits only after its start. */
+  boolean failsItsRestart() {
+    return !units.isEmpty() && !equals(FAIL2BAN);
+  }
+
+  /** Returns the validators that can judge a path. */
+  static Stream<ViewEntry.Validator> validatorsOf(ViewEntry.Source source, String path) {
+    return ALL.stream()
+        .filter(program -> !program.title.equals(FILE))
+        .flatMap(
+            program ->
+                program.subjectOf(path).stream()
+                    .map(subject -> program.validator(source, subject, List.of())));
+  }
+
+  static Stream<String> titlesOf(String path) {
+    return ALL.stream()
+        .filter(program -> !program.title.equals(FILE))
+        .flatMap(program -> program.subjectOf(path).stream().map(program::titleFor));
+  }
+
   String titleFor(String subject) {
     return title.replace("$1", subject);
   }
 
   /**
-   * @param written the pending files that it reads, which follow the subject as its arguments
+   * @param more the arguments of its script after the subject
    */
-  ViewEntry.Validator validator(ViewEntry.Source source, String subject, List<String> written) {
+  ViewEntry.Validator validator(ViewEntry.Source source, String subject, List<String> more) {
     Command command =
         Command.shell(
                 Command.EXTEND_PATH + script,
-                Stream.concat(Stream.of(subject), written.stream()).toArray(String[]::new))
+                Stream.concat(Stream.of(subject), more.stream()).toArray(String[]::new))
             .inEnglish();
     return new ViewEntry.Validator(
         source,

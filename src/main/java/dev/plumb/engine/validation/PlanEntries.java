@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.validation.ViewEntry.Edit;
 import dev.plumb.engine.validation.ViewEntry.Gap;
 import dev.plumb.engine.validation.ViewEntry.Operation;
@@ -14,14 +15,12 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
+import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Housekeeping;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
-import dev.plumb.remote.StreamSource;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
-import dev.plumb.value.FileTree;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
 import java.util.ArrayList;
@@ -36,14 +35,13 @@ import java.util.stream.Stream;
 /** Translates the plan of one call into entries of a view. What it cannot translate is a gap. */
 final class PlanEntries {
 
-  /** These commands make no files that a validator needs. */
-  private static final Pattern SERVICE_CONTROL =
-      Pattern.compile("(/bin/sh -c )?(\\S*/)?(systemctl|service|nginx|sshd) [^;&|>\\n]*");
-
   private static final Pattern PATH = Pattern.compile("(?<![\\w/.])/(?!dev/|bin/sh)[\\w./@+-]*\\w");
-  private static final Pattern INSTALLS = Pattern.compile("\\binstall\\b");
-  private static final Pattern ADDS_ACCOUNT =
-      Pattern.compile("\\b(add(user|group)|(user|group)add)\\b");
+  private static final Pattern INSTALLS =
+      Pattern.compile("\\b(?:apt|apt-get|dnf|yum)\\b[^;&|\\n]* install ([^;&|\\n]*)");
+
+  /** The kinds of resources that bring files of their own, as a package does. */
+  private static final Pattern BRINGS_FILES =
+      Pattern.compile("(.* )?package|package file|snap|alternative|container|supervisor program");
 
   private final Source source;
   private final ModuleCall<?, ?> call;
@@ -162,60 +160,46 @@ final class PlanEntries {
   }
 
   private void addOthers() {
+    boolean installs = impact.installsPackages();
     for (Resource resource : impact.changedResources()) {
+      installs |= BRINGS_FILES.matcher(resource.kind()).matches();
       switch (resource.kind()) {
         case Resource.USER, Resource.GROUP -> gap(Gap.Kind.ACCOUNT, resource.name());
-        case Resource.RUNNING_SERVICE -> gap(Gap.Kind.PLACE, "/run");
+        case Resource.RUNNING_SERVICE ->
+            entries.addAll(starts(source, ServiceControl.keptRunning(impact)));
         case Resource.ENABLED_SERVICE -> {}
         default -> gap(Gap.Kind.RESOURCE, resource.toString());
       }
     }
-    if (impact.installsPackages()) {
-      addInstallations();
-    }
-    if (call.footprint().reach() == Footprint.Reach.UNDECLARED
-        || call.module() instanceof OpaqueModule) {
+    if (installs) {
+      gap(Gap.Kind.PACKAGE, "");
+    } else if (mayDoAnything()) {
       gap(Gap.Kind.COMMAND, "");
-      paths(Canonical.text(call.spec()) + "\n" + commands())
-          .forEach(path -> gap(Gap.Kind.PLACE, path));
     }
   }
 
-  private void addInstallations() {
-    List<Resource> packages =
-        impact.changedResources().stream()
-            .filter(each -> each.kind().equals(Resource.PACKAGE))
-            .toList();
-    packages.forEach(each -> gap(Gap.Kind.INSTALLATION, each.name()));
-    if (packages.isEmpty()) {
-      // Only the distribution's package managers have lists.
-      gap(
-          call.spec() instanceof Housekeeping.FollowsLists
-              ? Gap.Kind.INSTALLATION
-              : Gap.Kind.LOCAL_INSTALLATION,
-          "");
-    }
+  private boolean mayDoAnything() {
+    Footprint footprint = call.footprint();
+    boolean isOpen =
+        footprint.reach() == Footprint.Reach.UNDECLARED
+            || call.module() instanceof OpaqueModule
+            || (footprint.reach() == Footprint.Reach.OTHER_FILES
+                && footprint.resources().stream().noneMatch(ResourceUse::manages));
+    return isOpen && !onlyReads(call) && !Housekeeping.isAll(impact.changes());
   }
 
-  /** Returns the working directories of the steps, and the scripts that they upload. */
-  private String commands() {
-    StringBuilder text = new StringBuilder();
-    for (Step step : impact.steps()) {
-      if (step instanceof Step.Run(Command command)) {
-        command.folder().ifPresent(folder -> text.append(folder).append('\n'));
-      } else if (step instanceof Step.Pipe(_, StreamSource.Archive(FileTree files, _))) {
-        appendScripts(files, text);
-      }
-    }
-    return text.toString();
+  private static <S extends Record, T> boolean onlyReads(ModuleCall<S, T> call) {
+    return call.hasReadOnlyModule()
+        || call.query() != Query.NONE
+        || (call.module() instanceof TaskModule<S, T> module && module.onlyReads(call.spec()));
   }
 
-  private static void appendScripts(FileTree files, StringBuilder text) {
-    for (FileTree.Entry entry : files.entries()) {
-      if (entry instanceof FileTree.Entry.File file) {
-        PendingChanges.load(file.content()).ifPresent(script -> text.append(script.utf8()));
-      }
-    }
+  /** systemd makes the runtime directory of a unit before the unit reads its files. */
+  private static List<Gap> starts(Source source, List<String> units) {
+    return Stream.concat(
+            Stream.of(new Gap(source, Gap.Kind.PLACE, "/run")),
+            units.stream().map(unit -> new Gap(source, Gap.Kind.START, unit)))
+        .toList();
   }
 
   private static Stream<String> paths(String text) {
@@ -225,27 +209,20 @@ final class PlanEntries {
   /** Returns the gaps of a task of which only the words of its command or arguments are known. */
   static List<Gap> unplanned(Source source, List<String> words) {
     String line = String.join(" ", words);
-    if (SERVICE_CONTROL.matcher(line).matches()) {
-      return List.of(new Gap(source, Gap.Kind.PLACE, "/run"));
+    Optional<ServiceControl> control = ServiceControl.of(words);
+    if (control.isPresent()) {
+      return starts(source, control.get().started());
     }
     List<Gap> gaps = new ArrayList<>(List.of(new Gap(source, Gap.Kind.COMMAND, "")));
-    if (source.task().task().include().isPresent()) {
-      gaps.add(new Gap(source, Gap.Kind.UNKNOWN_TASKS, ""));
-    }
     paths(line).forEach(path -> gaps.add(new Gap(source, Gap.Kind.FILE, path)));
     if (line.matches("(?s).*\\ba2(en|dis)(mod|site|conf)\\b.*")) {
       gaps.add(new Gap(source, Gap.Kind.FILE, "/etc/apache2"));
     }
-    boolean installs = INSTALLS.matcher(line).find();
-    boolean addsAccount = ADDS_ACCOUNT.matcher(line).find();
-    for (String word : line.split("[\\s='\",;]+", -1)) {
-      if (word.matches("\\w[\\w.-]*") && (installs || word.contains("."))) {
-        gaps.add(new Gap(source, Gap.Kind.WORD, word));
-      }
-      if (word.matches("\\w[\\w.-]*") && addsAccount) {
-        gaps.add(new Gap(source, Gap.Kind.ACCOUNT, word));
-      }
-    }
+    INSTALLS
+        .matcher(line)
+        .results()
+        .flatMap(found -> Stream.of(found.group(1).split("\\s+")))
+        .forEach(name -> gaps.add(new Gap(source, Gap.Kind.RESOURCE, "package " + name)));
     return gaps;
   }
 

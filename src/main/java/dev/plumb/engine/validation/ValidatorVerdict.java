@@ -21,6 +21,10 @@ public record ValidatorVerdict(
     List<String> output,
     Optional<Exec.Exited> answer) {
 
+  ValidatorVerdict with(ValidationResult.Kind other, String why) {
+    return new ValidatorVerdict(source, title, other, why, output, answer);
+  }
+
   static ValidatorVerdict notValidated(ViewEntry.Source source, String title, String reason) {
     return new ValidatorVerdict(
         source, title, ValidationResult.Kind.NOT_VALIDATED, reason, List.of(), Optional.empty());

@@ -2,6 +2,7 @@ package dev.plumb.engine.validation;
 
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
@@ -48,17 +49,11 @@ public sealed interface ViewEntry {
       ACCOUNT,
       /** A package or another resource, by its kind and name. */
       RESOURCE,
-      /** What a package of the distribution brings with it; without a name, an unknown one. */
-      INSTALLATION,
-      /** The same for another package manager, such as pip. */
-      LOCAL_INSTALLATION,
-      /** A name after which a command may call a file, such as a domain. */
-      WORD,
-      /** What an include does that a check cannot read. */
-      UNKNOWN_TASKS,
-      /**
-       * What else a command does. It excuses nothing, but makes the answer of a query uncertain.
-       */
+      /** Whatever an installation brings with it. */
+      PACKAGE,
+      /** Whatever a service makes when it starts, such as its log. */
+      START,
+      /** Whatever a command does, or another task whose effects a check cannot know. */
       COMMAND
     }
 
@@ -92,6 +87,27 @@ public sealed interface ViewEntry {
               .orElse(command.toString());
       return new Validator(
           source, title, command, user, file, KnownProgram.runBy(command), Optional.empty());
+    }
+
+    /** Returns the same validator for another task. */
+    public Validator of(Source other) {
+      return new Validator(other, title, command, user, file, program, subject);
+    }
+
+    /** Returns the units that load what it reads, without {@code .service}. */
+    List<String> units() {
+      return program.map(known -> known.unitsOf(subject.orElse(""))).orElse(List.of());
+    }
+
+    /** Returns whether a line of its output is an error of its files, whatever the status is. */
+    boolean findsFault(String line) {
+      return subject.filter(line::contains).isPresent()
+          && program.orElseThrow().errors().matcher(line).find();
+    }
+
+    List<String> errors(Exec.Exited result) {
+      List<String> lines = HostView.lines(result);
+      return result.succeeded() ? lines.stream().filter(this::findsFault).toList() : lines;
     }
 
     String commandLine() {

@@ -1,0 +1,12 @@
+# title: state of the service
+# Arguments: the names that the unit of a program can have. Prints whether it runs, and with the command line of its package.
+for unit; do
+  [ "$(systemctl show -p SubState -- "$unit" 2>/dev/null)" = SubState=running ] || continue
+  if grep -qsE '^[[:space:]]*(Exec|Environment|(CONFIG|[A-Z_]*OPT(ION)?S)="?[^"])' "/etc/systemd/system/$unit.service" \
+    "/etc/systemd/system/$unit.service.d"/*.conf "/etc/default/$unit" "/etc/sysconfig/$unit"; then
+    echo running
+  else
+    echo running as packaged
+  fi
+  break
+done
