@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -72,6 +73,7 @@ class ValidationLabTest {
             "Bad configuration option: Prot",
             "/etc/sudoers.d/view:1:",
             "never",
+            "with --no-validate.",
             "Validations: 3 failed.");
     assertThat(LabHosts.roundTrips(report, HOST)).isEqualTo(without + 2);
   }
@@ -155,31 +157,104 @@ class ValidationLabTest {
         .contains("known only in an apply");
   }
 
-  @Test
-  void rejectsASyntaxErrorDespiteUnrelatedGaps() {
-    assertThat(
-            check(
-                3,
-                """
-    - {copy: {dest: "/etc/systemd/system/${item}.service", content: "[Service]\\nExecStart=/no/such\\n"}, loop: [view, other]}
-    - service: {name: view, enabled: true, state: started}
-    """))
-        .contains("2 failed");
-    check(3, "- user: {name: viewer}\n- command: touch /srv/view/key\n" + BAD_SSHD);
+  private static String unit(String settings) {
+    return "- copy: {dest: /etc/systemd/system/view.service, content: \"[Service]\\n%s\\n\"}\n"
+        .formatted(settings);
   }
 
   @Test
-  void excusesARejectionOnlyByATaskThatNamesWhatIsMissing() {
-    String unit =
-        "- copy: {dest: /etc/systemd/system/view.service, content: \"[Service]\\nExecStart=/usr/local/bin/view\\n\"}\n";
+  void rejectsOtherErrorsThanAnAbsenceDespiteACommand() {
     assertThat(
             check(
                 3,
-                "- command: psql -f schema.sql view\n- command: du -s /usr\n- apt: {name: sl}\n"
-                    + unit))
-        .contains("/usr/local/bin/view");
-    assertThat(check(2, "- {name: build, command: cp /bin/true /usr/local/bin/view}\n" + unit))
-        .contains("task \"build\"", "is not executable");
+                "- user: {name: viewer}\n- command: touch /srv/view/key\n"
+                    + BAD_SSHD
+                    + unit("ExecStart=/no/such\\nRestart=never")
+                    + validated("echo wrong; false")
+                    + """
+    - copy: {dest: /srv/view/other, content: x, validate: grep -q y %s}
+    - copy: {dest: /etc/sudoers.d/view, content: "deploy ALL /no/such\\n"}
+    - copy: {dest: /etc/cron.d/view, content: "@daily nemo true\\n61 * * * * root true\\n"}
+    """))
+        .contains("Validations: 6 failed.");
+  }
+
+  @Test
+  void rejectsAnAbsenceThatNothingPendingCanEnd() {
+    assertThat(
+            check(
+                3,
+                unit("ExecStart=/no/such")
+                    + """
+    - user: {name: viewer}
+    - copy: {dest: /etc/cron.d/view, content: "@daily nemo true\\n"}
+    - systemd: {daemon_reload: true}
+    - command: systemctl daemon-reload
+    - service: {name: cron, state: stopped}
+    """))
+        .contains("Validations: 2 failed.");
+    // The unit needs its program before it can make anything.
+    check(3, unit("ExecStart=/no/such") + "- service: {name: view, enabled: true, state: started}");
+    check(3, unit("ExecStart=/no/such") + "- command: systemctl restart view");
+  }
+
+  @Test
+  void givesNoVerdictOnAnAbsenceWhileAPackageCommandOrStartIsPending() throws IOException {
+    Files.writeString(folder.resolve("install.sh"), "#!/bin/sh\ntrue\n");
+    for (String cause :
+        List.of(
+            "apt: {name: sl, update_cache: true}",
+            "command: make install",
+            "command: {cmd: make install, chdir: /srv/view, creates: done}",
+            "shell: make install, changed_when: false",
+            "script: install.sh",
+            "service: {name: cron, state: restarted}",
+            "command: systemctl restart cron")) {
+      assertThat(
+              check(
+                  2,
+                  "- {name: cause, %s}\n".formatted(cause)
+                      + unit("ExecStart=/usr/local/bin/view")
+                      + validated("getent passwd nemo")
+                      + "- copy: {dest: /etc/cron.d/view, content: \"@daily nemo true\\n\"}"))
+          .as(cause)
+          .contains(
+              "task \"cause\"",
+              "is not executable",
+              "no such user: nemo",
+              "Validations: 3 not validated.");
+    }
+  }
+
+  @Test
+  void acceptsAnOverrideOfSshdThatThePlaybookHasApplied() {
+    String own =
+        "- copy: {dest: /etc/ssh/sshd_config.d/10-view.conf, content: \"AllowTcpForwarding yes\\n\"}\n";
+    String general =
+        "- copy: {dest: /etc/ssh/sshd_config.d/60-view.conf, content: \"AllowTcpForwarding no\\n\"}\n";
+    output(HOST, "echo AllowTcpForwarding yes >/etc/ssh/sshd_config.d/10-view.conf");
+    try {
+      assertThat(check(2, own + general)).contains("Validations: 1 passed.");
+      assertThat(check(2, general + own)).contains("Validations: 1 passed.");
+      assertThat(check(3, general)).contains("has no effect");
+    } finally {
+      output(HOST, "rm /etc/ssh/sshd_config.d/10-view.conf");
+    }
+  }
+
+  @Test
+  void agreesWithCronWithAndWithoutItsProgram() {
+    String tasks =
+        """
+    - copy: {dest: /etc/cron.d/view-name, content: "0 4 * * monday root true\\n"}
+    - copy: {dest: /etc/cron.d/view-dash, content: "-0 4 * * * root true\\n"}
+    - copy: {dest: /etc/cron.d/view-hash, content: "0 4 * * 1#2 root true\\n"}
+    - copy: {dest: /etc/cron.d/view-comment, content: "0 4 * * mon root true\\n# end"}
+    """;
+    assertThat(check(3, tasks))
+        .contains("view-name:1: bad day-of-week", "view-dash:1: bad minute", "2 passed, 2 failed");
+    assertThat(check(3, "- file: {path: /usr/bin/crontab, state: absent}\n" + tasks))
+        .contains("view-name:1: the entry", "view-dash:1: the entry", "2 passed, 2 failed");
   }
 
   @Test
@@ -224,10 +299,10 @@ class ValidationLabTest {
           .contains(
               "\"PasswordAuthentication no\" has no effect",
               "50-view.conf",
-              "view:1: no such user",
-              "view:2: the entry",
+              "view:1: the time must be followed by a user",
+              "view:2: bad minute",
               "view:3: cron ends",
-              "view:4: the entry",
+              "view:4: bad minute",
               "view:5: the last line");
       assertThat(
               check(
@@ -257,7 +332,7 @@ class ValidationLabTest {
 
   @Tag("long")
   @Test
-  void knowsLogrotateFail2banAndTheFilesOfPackages() {
+  void knowsLogrotateAndFail2ban() {
     output(
         HOST,
         "apt-get update && apt-get install -y --no-install-recommends logrotate fail2ban; touch /var/log/auth.log");
@@ -271,10 +346,6 @@ class ValidationLabTest {
           .contains("Validations: 2 passed.");
       assertThat(check(3, tasks.formatted("dpkg.log", "view.log")))
           .contains("duplicate log entry", "any log file", "Validations: 2 failed.");
-      String unit =
-          "- apt: {name: %s}\n- copy: {dest: /etc/systemd/system/view.service, content: \"[Service]\\nExecStart=/usr/bin/rsync\\n\"}";
-      assertThat(check(3, unit.formatted("sl"))).contains("/usr/bin/rsync");
-      assertThat(check(2, unit.formatted("rsnapshot"))).contains("1 not validated");
     } finally {
       output(HOST, "apt-get purge -y --autoremove logrotate fail2ban; rm /var/log/auth.log");
     }

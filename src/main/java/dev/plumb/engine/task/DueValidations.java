@@ -114,7 +114,7 @@ final class DueValidations {
     context
         .executor()
         .runUntilBlocked(
-            List.copyOf(machines.values()),
+            machines.values().stream().filter(ChangedHost::hasDue).toList(),
             machine -> verdicts.addAll(machine.finish(complete::containsKey)));
     verdicts.sort(Comparator.comparing(verdict -> verdict.source().host()));
     List<HostRun> failed =

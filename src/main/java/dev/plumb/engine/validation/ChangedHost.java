@@ -40,7 +40,8 @@ import java.util.stream.Stream;
 public final class ChangedHost {
 
   private static final ShellScript UNIT_STATE = ShellScript.of(ChangedHost.class, "unit-state.sh");
-  private static final String STOCK = "running as packaged";
+  private static final String IF_PACKAGED =
+      "[ \"$(sh -c \"$1\" sh $2)\" = 'running as packaged' ] || exit 127; shift 2; exec \"$@\"";
   private static final String NEEDS_ROOT =
       "[ \"$(id -u)\" = 0 ] || { echo 'it needs root, and no task runs as root' >&2; exit 127; }; exec \"$@\"";
 
@@ -138,7 +139,7 @@ public final class ChangedHost {
         first.add(file.validator());
       }
     }
-    List<Answer> answers = ask(first);
+    List<Answer> answers = ask(first, Validator::command);
     for (int i = 0; i < first.size(); i++) {
       if (answers.get(i).result() instanceof Reading.Observed<Exec.Exited>(var result)) {
         earlier.put(first.get(i).title(), Optional.of(result));
@@ -190,17 +191,30 @@ public final class ChangedHost {
         startedBy(call, impact, ServiceControl::renews).stream()
             .filter(each -> each.validator().program().orElseThrow().failsItsRestart())
             .toList();
-    List<Answer> answers = ask(loaded.stream().map(Due::validator).toList());
+    List<Answer> answers = ask(loaded.stream().map(Due::validator).toList(), ChangedHost::ifPackaged);
     List<ValidatorVerdict> verdicts = new ArrayList<>();
     for (int i = 0; i < loaded.size(); i++) {
       ValidatorVerdict verdict = verdict(loaded.get(i), answers.get(i));
-      if (verdict.result() == Kind.PASSED
-          || (verdict.result() == Kind.FAILED && answers.get(i).unit().equals(STOCK))) {
+      if (verdict.result() != Kind.NOT_VALIDATED) {
         due.remove(verdict.title());
         verdicts.add(verdict);
       }
     }
     return verdicts;
+  }
+
+  /** A unit with other settings may read other files, or run as another user. */
+  private static Command ifPackaged(Validator validator) {
+    return Command.shell(
+        IF_PACKAGED,
+        Stream.concat(
+                Stream.of(UNIT_STATE.text(), String.join(" ", validator.units())),
+                validator.command().words().stream())
+            .toArray(String[]::new));
+  }
+
+  public synchronized boolean hasDue() {
+    return !due.isEmpty();
   }
 
   /** Runs the validators whose files the tasks of some hosts have changed last. */
@@ -210,7 +224,7 @@ public final class ChangedHost {
             .filter(each -> isComplete.test(each.validator().source().host()))
             .toList();
     due.values().removeAll(open);
-    List<Answer> answers = ask(open.stream().map(Due::validator).toList());
+    List<Answer> answers = ask(open.stream().map(Due::validator).toList(), Validator::command);
     List<ValidatorVerdict> verdicts = new ArrayList<>();
     for (int i = 0; i < open.size(); i++) {
       ValidatorVerdict verdict = verdict(open.get(i), answers.get(i));
@@ -324,21 +338,21 @@ public final class ChangedHost {
   }
 
   /** Runs validators in one request, each followed by a look at its service. */
-  private List<Answer> ask(List<Validator> validators) {
+  private List<Answer> ask(List<Validator> validators, Function<Validator, Command> commands) {
     if (validators.isEmpty()) {
       return List.of();
     }
-    return switch (query(Probe.all(validators.stream().map(ChangedHost::probe).toList()))) {
+    return switch (query(Probe.all(validators.stream().map(each -> probe(each, commands.apply(each))).toList()))) {
       case Reading.Observed<List<Answer>>(var answers) -> answers;
       case Reading.Unreadable<List<Answer>>(String why) ->
           Collections.nCopies(validators.size(), new Answer(Reading.unreadable(why), ""));
     };
   }
 
-  private static Probe<Answer> probe(Validator validator) {
+  private static Probe<Answer> probe(Validator validator, Command command) {
     Probe<Exec.Exited> run =
         Probe.of(
-            Command.shell(NEEDS_ROOT, validator.command().words().toArray(String[]::new))
+            Command.shell(NEEDS_ROOT, command.words().toArray(String[]::new))
                 .inEnglish()
                 .withTitle(validator.title())
                 .withTimeout(HostView.limit(validator))

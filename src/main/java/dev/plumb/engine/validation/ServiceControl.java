@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * A call that does nothing but control services.
  *
  * @param started the units that it starts, restarts or reloads, without {@code .service}
- * @param renews whether it restarts or reloads them
+ * @param renews whether it restarts or reloads them, and fails if they do
  * @param loads whether they read their files; {@code systemctl start} may find them running
  */
 record ServiceControl(List<String> started, boolean renews, boolean loads) {
@@ -41,7 +41,7 @@ record ServiceControl(List<String> started, boolean renews, boolean loads) {
             .filter(word -> starts && !word.matches("|-.*|start|enable|" + RENEWAL))
             .map(ServiceControl::stem)
             .toList();
-    return Optional.of(new ServiceControl(units, renews, renews));
+    return Optional.of(new ServiceControl(units, renews && waits(words), renews));
   }
 
   static Optional<ServiceControl> of(ModuleCall<?, ?> call, Impact impact) {
@@ -58,8 +58,12 @@ record ServiceControl(List<String> started, boolean renews, boolean loads) {
     }
     boolean renews = words.stream().anyMatch(RENEWAL.asMatchPredicate());
     return renews || words.contains("start")
-        ? Optional.of(new ServiceControl(keptRunning(impact), renews, true))
+        ? Optional.of(new ServiceControl(keptRunning(impact), renews && waits(words), true))
         : Optional.empty();
+  }
+
+  private static boolean waits(List<String> words) {
+    return !words.contains("--no-block");
   }
 
   static List<String> keptRunning(Impact impact) {

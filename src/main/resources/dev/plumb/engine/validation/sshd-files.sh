@@ -3,7 +3,7 @@
 declared=${2-}
 shift $(($# < 2 ? $# : 2))
 # The unit of sshd creates that directory, and may not have run yet.
-mkdir -p /run/sshd
+[ -d /run/sshd ] || mkdir -m 755 /run/sshd
 sshd=$(command -v sshd) || exit 127
 "$sshd" -t || exit
 effective=$("$sshd" -T 2>/dev/null | sort -u)
