@@ -227,6 +227,19 @@ class ValidationLabTest {
   }
 
   @Test
+  void blamesNoOldErrorBesideAnAbsence() {
+    output(
+        HOST,
+        "printf '[Service]\\nExecStart=/bin/true\\nNovel=yes\\n' >/etc/systemd/system/view.service");
+    try {
+      assertThat(check(2, "- command: make install\n" + unit("ExecStart=/no/such\\nNovel=yes")))
+          .contains("Validations: 1 not validated.");
+    } finally {
+      output(HOST, "rm /etc/systemd/system/view.service; systemctl daemon-reload");
+    }
+  }
+
+  @Test
   void acceptsAnOverrideOfSshdThatThePlaybookHasApplied() {
     String own =
         "- copy: {dest: /etc/ssh/sshd_config.d/10-view.conf, content: \"AllowTcpForwarding yes\\n\"}\n";

@@ -243,9 +243,12 @@ public final class Validations {
         verdict,
         context,
         "pending",
-        apply.isPresent()
-            ? "\nIf the files are right, apply them with --no-safe."
-            : "\nIf the files are right, check them with --no-validate.");
+        // A test on twins has neither option.
+        context.gate().confinement().isPresent()
+            ? ""
+            : apply.isPresent()
+                ? "\nIf the files are right, apply them with --no-safe."
+                : "\nIf the files are right, check them with --no-validate.");
   }
 
   private void note(ValidatorVerdict verdict, TaskContext context) {

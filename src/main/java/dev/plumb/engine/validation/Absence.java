@@ -14,7 +14,7 @@ final class Absence {
 
   private static final Pattern MISSES =
       Pattern.compile(
-          "(?i)no such|not found|(not|n't) exist|no module|not executable|get(pw|gr)nam|(unknown|invalid|bad|find) (user|group|host)|(not|n't|unable to) resolve");
+          "(?i)no such|no accessible|not found|(not|n't) exist|no module|not executable|get(pw|gr)nam|(unknown|invalid|bad|find) (user|group|host|module)|(not|n't|unable to) resolve");
 
   /** A syntax error can quote a path too, so a path counts only in such a message. */
   private static final Pattern CANNOT_USE =
@@ -38,9 +38,6 @@ final class Absence {
   }
 
   Optional<Gap> broughtBy(List<Gap> gaps) {
-    if (hasOtherError()) {
-      return Optional.empty();
-    }
     return gaps.stream()
         .filter(this::declaresIt)
         .findFirst()
@@ -51,11 +48,12 @@ final class Absence {
                     .findFirst());
   }
 
-  /** Some validators go on after an error. */
-  private boolean hasOtherError() {
+  /** Returns the errors that are no absence, of a validator that goes on after an error. */
+  List<String> otherErrors() {
     return output
         .lines()
-        .anyMatch(line -> validator.findsFault(line) && !MISSES.matcher(line).find());
+        .filter(line -> validator.findsFault(line) && !MISSES.matcher(line).find())
+        .toList();
   }
 
   private boolean missesSomething() {

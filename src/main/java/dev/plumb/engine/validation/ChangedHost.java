@@ -191,7 +191,8 @@ public final class ChangedHost {
         startedBy(call, impact, ServiceControl::renews).stream()
             .filter(each -> each.validator().program().orElseThrow().failsItsRestart())
             .toList();
-    List<Answer> answers = ask(loaded.stream().map(Due::validator).toList(), ChangedHost::ifPackaged);
+    List<Answer> answers =
+        ask(loaded.stream().map(Due::validator).toList(), ChangedHost::ifPackaged);
     List<ValidatorVerdict> verdicts = new ArrayList<>();
     for (int i = 0; i < loaded.size(); i++) {
       ValidatorVerdict verdict = verdict(loaded.get(i), answers.get(i));
@@ -342,7 +343,8 @@ public final class ChangedHost {
     if (validators.isEmpty()) {
       return List.of();
     }
-    return switch (query(Probe.all(validators.stream().map(each -> probe(each, commands.apply(each))).toList()))) {
+    return switch (query(
+        Probe.all(validators.stream().map(each -> probe(each, commands.apply(each))).toList()))) {
       case Reading.Observed<List<Answer>>(var answers) -> answers;
       case Reading.Unreadable<List<Answer>>(String why) ->
           Collections.nCopies(validators.size(), new Answer(Reading.unreadable(why), ""));

@@ -38,6 +38,12 @@ final class Judgement {
   private final List<Gap> gaps;
   private final Optional<String> doubt;
 
+  /** What may bring something that the validator misses. */
+  private final Optional<Gap> provider;
+
+  /** The errors beside that absence. */
+  private final List<String> otherErrors;
+
   /**
    * @param gaps those before the validator
    */
@@ -47,7 +53,23 @@ final class Judgement {
     this.view = view;
     this.earlier = entries.subList(0, number);
     this.gaps = gaps;
-    this.doubt = Optional.ofNullable(view.results().get(number)).flatMap(this::doubt);
+    Optional<Exec.Exited> result = Optional.ofNullable(view.results().get(number));
+    Optional<Absence> absence =
+        result
+            .filter(each -> !each.succeeded())
+            .map(
+                each ->
+                    new Absence(
+                        validator,
+                        String.join("\n", validator.errors(each)),
+                        view.absent().getOrDefault(number, List.of())));
+    this.provider = absence.flatMap(each -> each.broughtBy(gaps));
+    this.otherErrors = absence.map(Absence::otherErrors).orElse(List.of());
+    this.doubt =
+        provider
+            .filter(_ -> otherErrors.isEmpty())
+            .map(Gap::describe)
+            .or(() -> result.flatMap(this::doubt));
   }
 
   static boolean asksLiveState(Validator validator) {
@@ -92,6 +114,9 @@ final class Judgement {
           doubt.get(), doubt.get().equals(String.join("\n", errors)) ? List.of() : errors);
     }
     Exec.Exited before = now.results().get(number);
+    if (provider.isPresent() && before != null && covers(validator.errors(before), otherErrors)) {
+      return notValidated(provider.get().describe(), errors);
+    }
     Optional<Exec.Exited> answer =
         Optional.of(result).filter(_ -> before != null && isCertain(result, before));
     if (!rejects) {
@@ -153,15 +178,8 @@ final class Judgement {
   private Optional<String> doubt(Exec.Exited result) {
     String output = String.join("\n", validator.errors(result));
     boolean rejects = !result.succeeded() || !output.isEmpty();
-    Optional<Gap> cause =
-        rejects
-            ? new Absence(validator, output, view.absent().getOrDefault(number, List.of()))
-                .broughtBy(gaps)
-            : Optional.empty();
     Optional<String> gap =
-        cause
-            .or(() -> gaps.stream().filter(each -> matters(each, rejects)).findFirst())
-            .map(Gap::describe);
+        gaps.stream().filter(each -> matters(each, rejects)).findFirst().map(Gap::describe);
     if (gap.isPresent()) {
       return gap;
     }
