@@ -72,7 +72,6 @@ class Trial:
 
     def bring_up(self) -> str:
         """Sets up a new host. Returns the fault of the first apply if only a second, plain one gives a working host."""
-        self.host.lab.reset(self.host.name)
         self.host.run(f"{SMALL} && apt-get -qq update")
         for script in (DATA / "peer.sh", self.data / "prepare.sh"):
             self.host.run(script.read_text())
@@ -107,6 +106,7 @@ class Trial:
         if fault := self._fault_after(self.place.apply(f"{change.name}-revert", "--no-safe", "--no-validate")):
             print(f"# {change}: a new host is needed, because after the revert {fault}", flush=True)
             self.place.stop_warm()
+            self.host.lab.reset(self.host.name)
             self.bring_up()
 
     def _edit(self, change: Change) -> None:
