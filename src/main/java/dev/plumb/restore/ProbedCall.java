@@ -112,7 +112,7 @@ public record ProbedCall<S extends Record, T>(
     }
     reversible().ifPresent(own -> own.things(spec, inner(module, state)).forEach(add));
     for (ResourceUse use : footprint.resources()) {
-      if (reversible().isEmpty() && use.manages() && !use.resource().name().isEmpty()) {
+      if (!statesThings() && use.manages() && !use.resource().name().isEmpty()) {
         add.accept(
             Thing.named("", use.resource().kind(), use.resource().name(), true)
                 .with(use.access() == ResourceUse.Access.KEEPS ? Thing.UNKNOWN : Thing.ABSENT));
@@ -135,7 +135,7 @@ public record ProbedCall<S extends Record, T>(
 
   /** Returns whether the module names the parts of files that it manages. */
   public boolean statesThings() {
-    return reversible().isPresent();
+    return reversible().filter(Reversible::statesThings).isPresent();
   }
 
   public Optional<Thing> replaced() {

@@ -15,6 +15,11 @@ public interface Reversible<S extends Record, T> {
     return List.of();
   }
 
+  /** Returns false if its footprint, and not {@link #things}, names what it manages. */
+  default boolean statesThings() {
+    return true;
+  }
+
   /** Returns what the call would overwrite with its own thing, such as a line that matches. */
   default Optional<Thing> replaced(S spec, T state) {
     return Optional.empty();

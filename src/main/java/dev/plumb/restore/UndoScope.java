@@ -19,6 +19,12 @@ public record UndoScope(List<PathUse> paths, List<Transition> things, boolean co
   /** The kind of things that an undo does last, because they read the restored files. */
   public static final String REPEATED = "restart of";
 
+  /**
+   * The kind of things that an undo makes after the files, which they mount. It does not run a
+   * handler again that has changed one, because that would repeat the change.
+   */
+  public static final String CONTAINERS = "state of";
+
   /** The change of a thing. */
   public record Transition(Thing before, Thing after) {}
 
@@ -43,6 +49,10 @@ public record UndoScope(List<PathUse> paths, List<Transition> things, boolean co
             paths,
             Stream.concat(things.stream(), Stream.of(new Transition(before, after))).toList(),
             complete);
+  }
+
+  public boolean hasContainers() {
+    return things.stream().anyMatch(each -> each.before().kind().equals(CONTAINERS));
   }
 
   public UndoScope completeIf(boolean condition) {

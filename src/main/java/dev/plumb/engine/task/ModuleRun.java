@@ -238,6 +238,17 @@ final class ModuleRun<S extends Record, T> {
       return stepsFailed(results, changes, before);
     }
     context.gate().endAction(host.name(), call);
+    after
+        .filter(_ -> compares)
+        .ifPresent(
+            state ->
+                context
+                    .undo()
+                    .verified(
+                        new DriftTracker.Owner(session, call.runAs()),
+                        onHost.probed(before),
+                        changes,
+                        state));
     DriftTracker.Call done =
         new DriftTracker.Call(session, call, Map.of(), isJob(results) ? Findings.NONE : fetched());
     context.applied().succeeded(done, changes);

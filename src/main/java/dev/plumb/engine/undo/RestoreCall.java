@@ -26,6 +26,12 @@ public record RestoreCall(RunAs as, Restoration item, boolean secret) {
         : Optional.empty();
   }
 
+  boolean makesContainers() {
+    return item instanceof Restoration.OfThing(_, Thing desired)
+        && desired.kind().equals(UndoScope.CONTAINERS)
+        && !desired.isAbsent();
+  }
+
   /** Returns whether its report could show the secret. That of a whole file has no content. */
   public boolean isHidden() {
     return secret && item instanceof Restoration.OfThing(Thing thing, _) && !thing.isPath();

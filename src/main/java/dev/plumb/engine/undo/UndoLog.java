@@ -1,5 +1,6 @@
 package dev.plumb.engine.undo;
 
+import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.restore.FormerFile;
 import dev.plumb.restore.Restoration;
 import dev.plumb.restore.Thing;
@@ -44,6 +45,7 @@ public record UndoLog(
   static final String OTHER = "other";
   static final String STAYS = "stays";
   static final String HANDLER = "handler";
+  static final String NOT_AGAIN = "restored";
   static final String STILL_DUE = "due";
   static final String RECORD = "record";
   static final String WRITTEN = "written";
@@ -105,6 +107,7 @@ public record UndoLog(
     final PathHistory paths;
     final Map<String, Map.Entry<Position, Thing>> before = new HashMap<>();
     final Map<String, Thing> after = new HashMap<>();
+    final Set<String> notAgain = new HashSet<>();
     final Set<String> written = new HashSet<>();
     final Map<String, String> irreplaceable = new HashMap<>();
     final List<String> recordLines = new ArrayList<>();
@@ -145,6 +148,7 @@ public record UndoLog(
                     words.get(3).isEmpty() ? "" : UserName.of(words.get(3)).value()));
         case STAYS -> log.stays.add(first);
         case HANDLER -> log.handlers.computeIfAbsent(first, _ -> new TreeSet<>()).add(words.get(2));
+        case NOT_AGAIN -> notAgain.add(first);
         case STILL_DUE -> log.stillDue.add(first);
         case RECORD -> recordLines.add(first);
         case WRITTEN -> {
@@ -190,6 +194,9 @@ public record UndoLog(
                   new Item(first.getKey(), new Restoration.OfThing(left, first.getValue()), false));
             }
           });
+      log.handlers
+          .values()
+          .forEach(all -> all.removeIf(each -> notAgain.contains(HandlerMarkers.name(each))));
       paths.collect(written, diff, log.items, log.stays);
       keepIrreplaceable();
       return new UndoLog(

@@ -48,10 +48,13 @@ public final class UndoOrder {
             Comparator.comparingLong(UndoLog.Position::batch)
                 .thenComparingInt(UndoLog.Position::index)
                 .reversed()));
+    List<RestoreCall> lastFirst = all.stream().map(Map.Entry::getValue).toList();
     UndoOrder order =
         new UndoOrder(
-            all.stream()
-                .map(Map.Entry::getValue)
+            // Containers return after their files, and after those that they need.
+            Stream.concat(
+                    lastFirst.stream().filter(call -> !call.makesContainers()),
+                    lastFirst.reversed().stream().filter(RestoreCall::makesContainers))
                 .sorted(Comparator.comparing(call -> call.repeated().isPresent()))
                 .toList());
     IntStream.range(0, all.size()).forEach(order::add);

@@ -36,6 +36,7 @@ import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -100,6 +101,9 @@ public final class UndoRecorder {
     /** The last value of each thing whose former state is saved. */
     final Map<String, String> saved = new HashMap<>();
 
+    final Map<String, Thing> former = new HashMap<>();
+    boolean hasPaths;
+
     final Map<String, Thing> left = new LinkedHashMap<>();
     final Set<HostName> hosts = ConcurrentHashMap.newKeySet();
     volatile boolean hasState;
@@ -111,6 +115,17 @@ public final class UndoRecorder {
     void leave(Thing thing) {
       left.put(thing.id(), thing);
       saved.put(thing.id(), thing.value());
+    }
+
+    /** Returns whether it has only containers, and a task that always pulls has left them alone. */
+    boolean isIdle() {
+      return !hasPaths
+          && former.values().stream().anyMatch(each -> each.kind().equals(UndoScope.CONTAINERS))
+          && former.values().stream()
+              .allMatch(
+                  each ->
+                      each.kind().equals(UndoScope.REPEATED)
+                          || each.value().equals(saved.get(each.id())));
     }
 
     void add(String... words) {
@@ -267,6 +282,7 @@ public final class UndoRecorder {
                 number,
                 hasState ? "state" : "empty"));
     words.addAll(paths);
+    log.hasPaths |= !paths.isEmpty();
     Step before =
         new Step.Run(
             Command.of(words)
@@ -310,10 +326,19 @@ public final class UndoRecorder {
         found
             .map(ProbedCall::undoScope)
             .filter(each -> each.paths().size() <= MAX_ENTRIES)
+            // An undo would ask another daemon.
+            .filter(
+                each ->
+                    !call.module().name().startsWith("docker_")
+                        || Collections.disjoint(
+                            call.environment().keySet(), Set.of("DOCKER_HOST", "DOCKER_CONTEXT"))
+                        || each.things().isEmpty())
             .orElse(UndoScope.IMPOSSIBLE);
-    // An undo runs the handlers again.
-    boolean isExcused =
-        task.neverChanges() || call.query() != Query.NONE || call.instance().isHandler();
+    boolean runsAgain = call.instance().isHandler() && !scope.hasContainers();
+    if (call.instance().isHandler() && !runsAgain) {
+      log.add(UndoLog.NOT_AGAIN, HandlerMarkers.name(task));
+    }
+    boolean isExcused = task.neverChanges() || call.query() != Query.NONE || runsAgain;
     if (!scope.complete() && !isExcused) {
       String description = redaction.apply("\"%s\" (%s)".formatted(task.name(), task.module()));
       log.add(UndoLog.STAYS, description);
@@ -357,11 +382,12 @@ public final class UndoRecorder {
           .forEach(use -> log.add(UndoLog.WRITTEN, "", UndoLog.NEW_KEY, use.path().value()));
     }
     for (UndoScope.Transition change : scope.things()) {
-      if (!call.instance().isHandler() || !change.before().kind().equals(UndoScope.REPEATED)) {
+      if (!runsAgain || !change.before().kind().equals(UndoScope.REPEATED)) {
         Thing before = change.before();
         String last = log.saved.get(before.id());
         if (last == null) {
           log.add(UndoLog.BEFORE, before.stored());
+          log.former.put(before.id(), before);
         } else if (before.value().endsWith("\n") && !before.value().equals(last)) {
           // Lines of text, as in a crontab, can hold the work of others.
           log.add(UndoLog.EDITED, before.stored());
@@ -390,7 +416,12 @@ public final class UndoRecorder {
     if (log != null && run.isPresent()) {
       synchronized (log) {
         before.undoScope(changes, after).things().stream()
-            .map(UndoScope.Transition::after)
+            .map(
+                each ->
+                    each.before().kind().equals(UndoScope.CONTAINERS)
+                            && after.equals(before.state())
+                        ? each.before()
+                        : each.after())
             .filter(thing -> log.saved.containsKey(thing.id()))
             .forEach(log::leave);
       }
@@ -465,7 +496,10 @@ public final class UndoRecorder {
                                 END.command(
                                         run().directory(log.owner.session()),
                                         how.name().toLowerCase(Locale.ROOT),
-                                        Long.toString(hosts))
+                                        Long.toString(hosts),
+                                        isWholeRun && run().undoes().isEmpty() && log.isIdle()
+                                            ? "empty"
+                                            : "")
                                     .withInput(Bytes.utf8(text(log)))))));
       }
     }
