@@ -165,6 +165,21 @@ class HealthLabTest {
   }
 
   @Test
+  void blamesThePackageThatHasBroughtAService() {
+    output(HOST, "apt-get -qqy purge 'apache2*'; systemctl restart nginx");
+    String tasks = "- {name: php, apt: {name: libapache2-mod-php, install_recommends: true}}\n";
+    try {
+      assertThat(
+              LabHosts.apply(folder, HOST, tasks + write("/srv/health/last", "a"))
+                  .endedWith(0)
+                  .out())
+          .containsPattern("These have installed packages:\\n +php \\S+\\n +Its log");
+    } finally {
+      output(HOST, "apt-get -qqy purge 'apache2*'");
+    }
+  }
+
+  @Test
   void takesBackWhatHaproxyRejects() {
     output(HOST, "systemctl restart haproxy");
     String reload = "- service: {name: haproxy, state: reloaded}";
@@ -249,7 +264,9 @@ class HealthLabTest {
                   "- " + restart.replaceFirst("restarted", "stopped").replace("restart", "stop")))
           .doesNotContain(QUIET);
     } finally {
-      output(HOST, "rm /etc/systemd/user/shop.service; loginctl disable-linger deploy; systemctl stop user@$(id -u deploy)");
+      output(
+          HOST,
+          "rm /etc/systemd/user/shop.service; loginctl disable-linger deploy; systemctl stop user@$(id -u deploy)");
     }
   }
 }

@@ -70,7 +70,17 @@ public final class DownService {
   }
 
   private List<TaskEffect> suspects() {
-    return causes.isEmpty() ? effects : causes;
+    return !causes.isEmpty() ? causes : installations().isEmpty() ? effects : installations();
+  }
+
+  /**
+   * A unit that is new, and that no task names, has come with a package, perhaps as a dependency.
+   */
+  private List<TaskEffect> installations() {
+    return effects.stream()
+        .filter(each -> each.installsPackages() && !ranBefore() && !verdict.wasBroken())
+        .filter(_ -> service().kind() == ServiceStatus.Kind.UNIT)
+        .toList();
   }
 
   /**
@@ -80,7 +90,7 @@ public final class DownService {
    */
   public Outage outage(boolean fails, UnaryOperator<String> mask, UnaryOperator<String> maskWords) {
     String detail =
-        "%s on %s %s, and %s.%s%s"
+        "%s on %s %s, and %s.%s%s%s"
             .formatted(
                 title(),
                 machine,
@@ -89,8 +99,10 @@ public final class DownService {
                     : ranBefore() ? "ran before the run" : "was started by the run",
                 (verdict.wasBroken() ? "it " : "") + verdict.how(),
                 tasks(mask),
-                log(maskWords));
-    Place place = (causes.isEmpty() ? effects.getLast() : causes.getFirst()).place().withoutText();
+                log(maskWords),
+                settings());
+    Place place =
+        (causes.isEmpty() ? suspects().getLast() : causes.getFirst()).place().withoutText();
     Diagnostic problem =
         Diagnostic.error(
                 verdict.wasBroken() ? "Service was already down" : "Service went down",
@@ -109,6 +121,13 @@ public final class DownService {
                     .collect(Collectors.joining(" ")))));
   }
 
+  /** No command on the host changes the settings of a container that has no compose file. */
+  private String settings() {
+    return service().kind() == ServiceStatus.Kind.CONTAINER && service().composeUp().isEmpty()
+        ? "\nIf its image or settings are the cause, a restart cannot help. Correct the task, and apply again."
+        : "";
+  }
+
   /** The name of a unit can have backslashes, and a path anything. */
   private static String quoted(String word) {
     return word.matches("[\\w@:./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
@@ -124,9 +143,11 @@ public final class DownService {
             .distinct()
             .toList();
     int left = Math.max(0, lines.size() - MAX_TASKS);
-    return (causes.isEmpty()
-            ? "\nNo task names it. These have changed the host:"
-            : "\nThese tasks have changed or notified it:")
+    return (!causes.isEmpty()
+            ? "\nThese tasks have changed or notified it:"
+            : installations().isEmpty()
+                ? "\nNo task names it. These have changed the host:"
+                : "\nNo task names it. These have installed packages:")
         + (left > 0 ? "\n    (" + left + " earlier ones)" : "")
         + indented(lines.subList(left, lines.size()));
   }

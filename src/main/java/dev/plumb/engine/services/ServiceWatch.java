@@ -75,7 +75,16 @@ public final class ServiceWatch {
               stops.getOrDefault(session.pendingChanges(), Set.of()).forEach(machine::add);
               machine.add(
                   new TaskEffect(
-                      host, run, Place.NONE, false, true, "", List.of(), List.of(), Set.of()),
+                      host,
+                      run,
+                      Place.NONE,
+                      false,
+                      true,
+                      false,
+                      "",
+                      List.of(),
+                      List.of(),
+                      Set.of()),
                   session);
               byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(machine);
             });
