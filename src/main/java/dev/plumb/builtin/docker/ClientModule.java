@@ -1,8 +1,8 @@
 package dev.plumb.builtin.docker;
 
-import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.module.DecoratedModule;
 import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
@@ -16,11 +16,20 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /** Runs the commands of a docker module for the daemon that its task names. */
 public record ClientModule<S extends Record & DockerClient.Owner, T>(TaskModule<S, T> module)
-    implements TaskModule<S, T> {
+    implements TaskModule<S, T>, DecoratedModule<S, T, T> {
+
+  @Override
+  public TaskModule<S, T> inner() {
+    return module;
+  }
+
+  @Override
+  public T innerState(T state) {
+    return state;
+  }
 
   @Override
   public ModuleInfo<S> info() {
@@ -83,13 +92,11 @@ public record ClientModule<S extends Record & DockerClient.Owner, T>(TaskModule<
   }
 
   private static <T> Plan<T> applied(DockerClient client, Plan<T> plan) {
-    UnaryOperator<List<Change>> applied =
-        changes -> changes.stream().map(change -> client.appliedTo(change, _ -> client)).toList();
     return switch (plan) {
       case Plan.Needed<T> needed ->
-          new Plan.Needed<>(applied.apply(needed.changes()), needed.expected());
+          new Plan.Needed<>(client.appliedTo(needed.changes()), needed.expected());
       case Plan.Action<T> action ->
-          new Plan.Action<>(applied.apply(action.changes()), action.checkVerdict());
+          new Plan.Action<>(client.appliedTo(action.changes()), action.checkVerdict());
       case Plan.Waiting<T>(Step.Await condition, Diagnostic reason, boolean holdsNow) ->
           new Plan.Waiting<>(client.appliedTo(condition), reason, holdsNow);
       case Plan.InSync<T> _, Plan.Waiting<T> _, Plan.Blocked<T> _, Plan.Refused<T> _ -> plan;

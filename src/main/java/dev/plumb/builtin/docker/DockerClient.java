@@ -6,6 +6,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
+import dev.plumb.restore.Words;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The arguments that define which daemon the program docker talks to, and how. */
 public record DockerClient(
@@ -70,7 +72,45 @@ public record DockerClient(
   private static final ShellScript WITH_FILES =
       ShellScript.of(DockerClient.class, "docker-client.sh");
 
-  <T> Probe<T> appliedTo(Probe<T> probe) {
+  /** Returns the arguments as an undo log stores them. */
+  public String stored() {
+    return Words.join(
+        Stream.of(
+                dockerHost,
+                cliContext,
+                dockerCli,
+                apiVersion,
+                Optional.of(tls),
+                Optional.of(validateCerts),
+                caPath,
+                clientCert,
+                clientKey)
+            .map(each -> each.map(Object::toString).orElse(""))
+            .toList());
+  }
+
+  public static DockerClient read(String stored) {
+    List<Optional<String>> words =
+        Words.split(stored).stream()
+            .map(word -> Optional.of(word).filter(_ -> !word.isEmpty()))
+            .toList();
+    return new DockerClient(
+        words.get(0),
+        words.get(1),
+        words.get(2).map(RemotePath::of),
+        words.get(3),
+        words.get(4).equals(Optional.of("true")),
+        words.get(5).equals(Optional.of("true")),
+        words.get(6).map(RemotePath::of),
+        words.get(7).map(RemotePath::of),
+        words.get(8).map(RemotePath::of));
+  }
+
+  public List<Change> appliedTo(List<Change> changes) {
+    return changes.stream().map(change -> appliedTo(change, _ -> this)).toList();
+  }
+
+  public <T> Probe<T> appliedTo(Probe<T> probe) {
     return new Probe<>(probe.questions().stream().map(this::appliedTo).toList(), probe.reader());
   }
 

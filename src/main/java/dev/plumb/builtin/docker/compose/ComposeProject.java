@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.compose;
 
+import dev.plumb.builtin.docker.undo.Containers;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.json.JsonReader;
@@ -65,12 +66,21 @@ sealed interface ComposeProject {
   }
 
   /**
+   * What an undo needs.
+   *
+   * @param hasCopiedFiles whether compose copies configs or secrets into new containers, of which
+   *     docker shows nothing
+   */
+  record Saved(String name, Containers containers, boolean hasCopiedFiles) {}
+
+  /**
    * Both sides.
    *
    * @param services by name
    * @param networks the number of its networks
    * @param volumes the number of its volumes that {@code down --volumes} removes
    * @param unrenamed the services of containers that still have their temporary name, by that name
+   * @param saved empty in an expected state, and if a container has vanished during the probe
    */
   record Known(
       SortedMap<String, Service> services,
@@ -79,7 +89,8 @@ sealed interface ComposeProject {
       int volumes,
       SortedMap<String, String> unrenamed,
       ComposeListing listing,
-      Sources sources)
+      Sources sources,
+      Optional<Saved> saved)
       implements ComposeProject {
 
     public Known(
@@ -88,11 +99,19 @@ sealed interface ComposeProject {
         int networks,
         int volumes,
         SortedMap<String, String> unrenamed) {
-      this(services, containers, networks, volumes, unrenamed, ComposeListing.NONE, Sources.NONE);
+      this(
+          services,
+          containers,
+          networks,
+          volumes,
+          unrenamed,
+          ComposeListing.NONE,
+          Sources.NONE,
+          Optional.empty());
     }
 
     Known with(ComposeListing listed) {
-      return new Known(services, containers, networks, volumes, unrenamed, listed, sources);
+      return new Known(services, containers, networks, volumes, unrenamed, listed, sources, saved);
     }
   }
 
@@ -165,7 +184,18 @@ sealed interface ComposeProject {
                     .count(),
             unrenamed(config.get(), others),
             ComposeListing.NONE,
-            sources(config.get(), parts.length > 4 ? parts[4] : "")));
+            sources(config.get(), parts.length > 4 ? parts[4] : ""),
+            parts.length > 7
+                ? Containers.parse(parts[5], parts[6])
+                    .map(all -> new Saved(name, all, hasCopiedFiles(new JsonView(config.get()))))
+                : Optional.empty()));
+  }
+
+  private static boolean hasCopiedFiles(JsonView config) {
+    return Stream.of("configs", "secrets")
+        .map(config::object)
+        .flatMap(all -> all.json().map().keySet().stream().map(all::object))
+        .anyMatch(each -> !(each.text("content") + each.text("environment")).isEmpty());
   }
 
   private static Sources sources(Value.Entries config, String files) {

@@ -19,6 +19,10 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.restore.Restorer;
+import dev.plumb.restore.Reversible;
+import dev.plumb.restore.Thing;
+import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,7 +41,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Keeps the containers of a Docker Compose project as its files describe them. */
-public final class DockerComposeModule implements TaskModule<ComposeSpec, ComposeProject> {
+public final class DockerComposeModule
+    implements TaskModule<ComposeSpec, ComposeProject>,
+        Reversible<ComposeSpec, ComposeProject>,
+        Restorer {
 
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
@@ -150,6 +158,30 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
       known.listing().images().ifPresent(all -> result.put("images", Value.list(all)));
     }
     return result;
+  }
+
+  @Override
+  public boolean statesThings() {
+    return false;
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(
+      ComposeSpec spec, ComposeProject before, ComposeProject after) {
+    return Optional.of(
+        before instanceof Known known && known.saved().isPresent()
+            ? ComposeUndo.scope(spec, known, after)
+            : UndoScope.IMPOSSIBLE);
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return ComposeUndo.restore(left, desired);
+  }
+
+  @Override
+  public String reversal() {
+    return "An undo brings the former containers and networks back, with their images, settings and volumes. It removes no volume. A prune only lists what it made.";
   }
 
   /** In the environment, because it may contain secrets. */

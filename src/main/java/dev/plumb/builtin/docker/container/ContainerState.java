@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.container;
 
+import dev.plumb.builtin.docker.undo.Containers;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.json.JsonReader;
@@ -32,6 +33,7 @@ sealed interface ContainerState {
    * @param recordedFields the fields set by plumb
    * @param currentImage the declared image in its current version
    * @param shown all that docker shows, for the result
+   * @param saved what an undo needs; empty in an expected state
    */
   record Present(
       boolean running,
@@ -41,7 +43,8 @@ sealed interface ContainerState {
       ContainerFields fields,
       SortedSet<String> recordedFields,
       Optional<ImageDefaults> currentImage,
-      Value.Entries shown)
+      Value.Entries shown,
+      Optional<Containers> saved)
       implements ContainerState {
 
     Present(
@@ -60,12 +63,13 @@ sealed interface ContainerState {
           fields,
           recordedFields,
           currentImage,
-          Value.Entries.EMPTY);
+          Value.Entries.EMPTY,
+          Optional.empty());
     }
 
     Present with(ContainerFields other) {
       return new Present(
-          running, health, imageId, imageName, other, recordedFields, currentImage, shown);
+          running, health, imageId, imageName, other, recordedFields, currentImage, shown, saved);
     }
 
     public Present {
@@ -94,7 +98,13 @@ sealed interface ContainerState {
             .map(shown -> new ImageDefaults(shown.text("Id"), ContainerFields.fromInspect(shown)))
             .findFirst();
     return Optional.ofNullable(container.get(names.getFirst()))
-        .<ContainerState>map(shown -> present(shown, fields(names, container), from))
+        .<ContainerState>map(
+            shown ->
+                present(
+                    shown,
+                    fields(names, container),
+                    from,
+                    Containers.of(shown, container.values().stream())))
         .orElse(new Absent(from));
   }
 
@@ -108,7 +118,7 @@ sealed interface ContainerState {
   }
 
   private static Present present(
-      JsonView shown, ContainerFields fields, Optional<ImageDefaults> from) {
+      JsonView shown, ContainerFields fields, Optional<ImageDefaults> from, Containers saved) {
     JsonView state = shown.object("State");
     return new Present(
         state.isTrue("Running"),
@@ -118,7 +128,8 @@ sealed interface ContainerState {
         fields,
         recorded(shown.object("Config").map("Labels").getOrDefault(ContainerFields.LABEL, "")),
         from,
-        shown.json());
+        shown.json(),
+        Optional.of(saved));
   }
 
   private static SortedSet<String> recorded(String label) {

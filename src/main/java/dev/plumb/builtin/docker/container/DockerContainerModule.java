@@ -1,5 +1,8 @@
 package dev.plumb.builtin.docker.container;
 
+import dev.plumb.builtin.docker.undo.ContainerUndo;
+import dev.plumb.builtin.docker.undo.Containers;
+import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.files.TextFile;
@@ -12,6 +15,10 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
+import dev.plumb.restore.Restorer;
+import dev.plumb.restore.Reversible;
+import dev.plumb.restore.Thing;
+import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -19,10 +26,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Maintains a docker container, and replaces it only if its configuration must change. */
-public final class DockerContainerModule implements TaskModule<ContainerSpec, ContainerState> {
+public final class DockerContainerModule
+    implements TaskModule<ContainerSpec, ContainerState>,
+        Reversible<ContainerSpec, ContainerState>,
+        Restorer {
 
   @Override
   public ModuleInfo<ContainerSpec> info() {
@@ -117,6 +128,59 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
     return hasEnded && (wasStarted || spec.options().autoRemove().orElse(false))
         ? Plan.inSync()
         : plan(spec, after);
+  }
+
+  @Override
+  public boolean statesThings() {
+    return false;
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(
+      ContainerSpec spec, ContainerState before, ContainerState after) {
+    // A container that runs to its end is a command.
+    if (spec.handling().waitsForEnd() || saved(before).isEmpty()) {
+      return Optional.of(UndoScope.IMPOSSIBLE);
+    }
+    Containers former = saved(before).get();
+    // The task can name a container by its ID.
+    String name = former.members().isEmpty() ? spec.name() : former.members().getFirst().name();
+    ContainerUndo undo = new ContainerUndo(info().name(), false, name, spec.client());
+    List<Change> changes =
+        plan(spec, before) instanceof Plan.Action<ContainerState> action
+            ? action.changes()
+            : List.of();
+    boolean onlyRestarts = changes.size() == 1 && changes.getFirst().after().equals("restarted");
+    boolean pulls = spec.pull().filter(when -> when.option().equals("always")).isPresent();
+    UndoScope scope =
+        onlyRestarts
+            ? UndoScope.NOTHING
+            : undo.ofChange(
+                former,
+                saved(after).filter(_ -> !after.equals(before)),
+                pulls ? former.ids() : Set.of());
+    return Optional.of(
+        undo.withRestart(
+                scope, former, spec.restart() || spec.state() == ContainerSpec.State.STOPPED)
+            .completeIf(spec.handling().keepVolumes().orElse(true) || !former.hasVolumes()));
+  }
+
+  private static Optional<Containers> saved(ContainerState state) {
+    return switch (state) {
+      case ContainerState.Present present -> present.saved();
+      case ContainerState.Absent _ -> Optional.of(Containers.NONE);
+      case ContainerState.Unavailable _ -> Optional.empty();
+    };
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return ContainerUndo.of(desired).restore(left, desired);
+  }
+
+  @Override
+  public String reversal() {
+    return "An undo brings the former container back, with its image, settings and volumes, but without the files that it had written elsewhere. A prune only lists what it made.";
   }
 
   @Override

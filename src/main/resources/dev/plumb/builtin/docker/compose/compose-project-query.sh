@@ -1,8 +1,9 @@
 # title: docker compose config
 # Arguments: the options that select the project.
-# The fifth part of the output is the text of the compose files. The fourth has "project" for a network, "project name" for a volume, and "project service name" for a container.
+# The sixth and seventh part are what an undo needs. The fifth part of the output is the text of the compose files. The fourth has "project" for a network, "project name" for a volume, and "project service name" for a container.
 
 # include host/docker/fail-if-stopped.sh
+# include builtin/docker/undo/inspect-containers.sh
 docker compose version >/dev/null 2>&1 || exit 126
 config=$(printf '%s' "$PLUMB_COMPOSE" | docker compose "$@" config --format json) || exit 125
 hashes=$(printf '%s' "$PLUMB_COMPOSE" | docker compose "$@" config --hash '*') || exit 125
@@ -45,4 +46,6 @@ printf '%s\0%s\0%s\0' "$config" "$hashes" "$containers"
 docker network ls --filter label=PROJECT --format '{{.Label "PROJECT"}}' || exit
 docker volume ls --filter label=PROJECT --format '{{.Label "PROJECT"}} {{.Name}}' || exit
 list '{{.Label "PROJECT"}} {{.Label "com.docker.compose.service"}} {{.Names}}' || exit
-printf '\0%s' "$files"
+printf '\0%s\0' "$files"
+inspect_containers "label=PROJECT=$name" "$name" 2>/dev/null
+exit 0

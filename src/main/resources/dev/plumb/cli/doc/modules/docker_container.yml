@@ -5,6 +5,8 @@ notes:
     Networks, the restart policy, and the limits of memory and processors change in place. Any other difference replaces the container. plumb creates the new one first, so the old one keeps running if docker rejects it.
   - >-
     Values of environment variables are never shown, and are not passed as arguments.
+  - >-
+    The former settings, with their variables, are in the undo log on the host, which only its owner can read. An undo cannot take back `detach: false`, volumes that `keep_volumes: false` has removed, or a task with `DOCKER_HOST` or `DOCKER_CONTEXT` in its `environment`; use `docker_host`.
 returns:
   container: "What `docker inspect` shows, without `Config.Env`. With `detach: false`, `container.Output` is the output."
   status: "With `detach: false`: the exit status."

@@ -12,6 +12,7 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -202,7 +203,8 @@ class DockerComposeModuleTest {
                     0,
                     new TreeMap<>(),
                     ComposeListing.NONE,
-                    new ComposeProject.Sources(List.of(), List.of("x"), List.of()))));
+                    new ComposeProject.Sources(List.of(), List.of("x"), List.of()),
+                    Optional.empty())));
     assertThat(ComposeProject.parse(Exec.Exited.of(126, "", "")))
         .isEqualTo(Reading.of(new ComposeProject.NoCompose()));
   }

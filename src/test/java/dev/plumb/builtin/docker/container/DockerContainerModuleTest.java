@@ -664,7 +664,8 @@ class DockerContainerModuleTest {
             made.fields(),
             made.recordedFields(),
             made.currentImage(),
-            Value.object("HostConfig", Value.object("Dns", List.of("192.0.2.1", "192.0.2.2"))));
+            Value.object("HostConfig", Value.object("Dns", List.of("192.0.2.1", "192.0.2.2"))),
+            Optional.empty());
 
     assertThat(changesInAnsibleContent("dns_servers: [192.0.2.1, 192.0.2.2]", found)).isEmpty();
     assertThat(changesInAnsibleContent("dns_servers: [192.0.2.2, 192.0.2.1]", found))
