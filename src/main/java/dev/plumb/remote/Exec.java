@@ -56,5 +56,9 @@ public sealed interface Exec {
   record Unread(Optional<Exec> end, String reason) implements Exec {}
 
   /** The connection was lost. What the command did before that is unknown. */
-  record Lost(String reason) implements Exec {}
+  record Lost(String reason) implements Exec {
+
+    /** The reason if a fleet has lost the way to a host, which itself may be well. */
+    public static final String RELAY = "the broker or the relaying worker was lost";
+  }
 }

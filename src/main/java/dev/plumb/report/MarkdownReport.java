@@ -225,7 +225,7 @@ public final class MarkdownReport extends FileReport {
             ended.notUndone().stream(),
             NotUndone::host,
             each ->
-                "Keeps changes, because %s. To take back what can be: %s"
+                "Keeps changes, because %s. To undo: %s"
                     .formatted(each.reason(), NotUndone.command(List.of(each)))));
     List<String> entries = new ArrayList<>();
     sections.forEach(

@@ -46,7 +46,7 @@ public final class RetryFile {
       }
       Files.write(ProjectDirectory.create("", environment).resolve("retry"), unfinished);
       // A run ends with one piece of advice.
-      return Optional.of("To continue with the unfinished hosts only: --limit @" + FILE)
+      return Optional.of("To continue with the unfinished hosts only:\n    --limit @" + FILE)
           .filter(_ -> ended.notUndone().isEmpty());
     } catch (IOException _) {
       // The run counts more than this file, and its recap names the hosts.

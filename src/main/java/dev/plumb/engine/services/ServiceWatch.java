@@ -1,6 +1,7 @@
 package dev.plumb.engine.services;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.engine.prepare.HiddenArguments;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -14,6 +15,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
+import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
 import java.util.Comparator;
 import java.util.List;
@@ -130,6 +132,11 @@ public final class ServiceWatch {
         send.apply(
             new Batch.Frame(Stream.concat(listing.stream(), ofUsers.stream()).toList(), List.of()));
     output(listing, results).forEach(output -> machine.listed(call.runAs(), output));
+    if (results.hasLostRelay()
+        && listing.orElse(null) instanceof Step.Run(Command again)
+        && !machine.hasServices()) {
+      listAgain(machine, session, call.runAs(), again);
+    }
     output(ofUsers, results).forEach(output -> machine.listedUsers(call.runAs(), output));
     if (call.instance().task().has(ModuleTrait.STOPS_HOST)
         && batch.steps().own().stream().noneMatch(Step.Reconnect.class::isInstance)) {
@@ -140,6 +147,19 @@ public final class ServiceWatch {
       effects.forEach(effect -> machine.add(effect, session));
     }
     return results;
+  }
+
+  /** A host that has kept its first list prints that. */
+  private static void listAgain(
+      ChangedMachine machine, HostSession session, RunAs as, Command listing) {
+    try {
+      if (session.executeWithoutLock(RoundTrip.Cause.SERVICES, as, List.of(new Step.Run(listing)))
+          instanceof Exec.Exited listed) {
+        machine.listed(as, listed.out());
+      }
+    } catch (UnreachableException _) {
+      // Its task reports that.
+    }
   }
 
   private static List<TaskEffect> effects(HostName host, Batch batch, List<String> notified) {

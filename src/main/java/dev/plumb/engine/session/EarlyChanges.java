@@ -31,6 +31,9 @@ final class EarlyChanges {
         changes.put(
             new CallKey(change.call()),
             new Ended(change, new ArrayList<>(ended.subList(from, to))));
+      } else if (!ended.isEmpty() && StepResults.isLostRelay(ended.getLast())) {
+        // The host may have made it, and its task must then still notify its handlers.
+        changes.put(new CallKey(change.call()), new Ended(change, List.of(ended.getLast())));
       }
       from = to;
     }

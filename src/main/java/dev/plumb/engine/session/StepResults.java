@@ -41,6 +41,15 @@ public record StepResults(
     return !ended.isEmpty() && ended.getLast() instanceof Exec.Lost;
   }
 
+  /** Returns whether a fleet's worker was lost during a step, so that another one may continue. */
+  public boolean hasLostRelay() {
+    return !ended.isEmpty() && isLostRelay(ended.getLast());
+  }
+
+  static boolean isLostRelay(Exec step) {
+    return step instanceof Exec.Lost(String why) && why.contains(Exec.Lost.RELAY);
+  }
+
   /** Explains the failed step. Markers that were written do not count as steps of the task. */
   public Diagnostic failure() {
     return own().isEmpty()

@@ -33,7 +33,7 @@ public record ChangeGate(
     this(guard, journal, confinement, new AtomicBoolean());
   }
 
-  private static final Outcome OUTCOME_UNKNOWN =
+  static final Outcome OUTCOME_UNKNOWN =
       Outcome.refused(
           Diagnostic.error(
               "Outcome unknown",
@@ -94,9 +94,7 @@ public record ChangeGate(
     }
     session.lock(call.runAs());
     Optional<Outcome> withoutResult =
-        call.instance().task().inherited().options().retry() == ExecutionOptions.Repetition.SAFE
-            ? Optional.empty()
-            : Optional.of(OUTCOME_UNKNOWN);
+        isRepeatable(call.instance().task()) ? Optional.empty() : Optional.of(OUTCOME_UNKNOWN);
     return switch (journal.orElseThrow().beginAction(host, action(call))) {
       case NOTHING -> Optional.empty();
       case DONE ->
@@ -106,6 +104,10 @@ public record ChangeGate(
                   Outcome.of(Status.CHANGED, false).withMessage("done by an earlier attempt"));
       case UNKNOWN -> withoutResult;
     };
+  }
+
+  static boolean isRepeatable(Task task) {
+    return task.inherited().options().retry() == ExecutionOptions.Repetition.SAFE;
   }
 
   /** Records that an action succeeded. */

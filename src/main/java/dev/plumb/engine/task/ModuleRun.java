@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.Ownership;
 import dev.plumb.engine.drift.PathObserver;
@@ -35,8 +36,11 @@ import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.Interactive;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -64,6 +68,15 @@ final class ModuleRun<S extends Record, T> {
 
   private boolean isRepeated;
 
+  /** What was lost with a fleet's worker in the last attempt. */
+  private Loss loss = Loss.NONE;
+
+  private enum Loss {
+    NONE,
+    REPEATABLE,
+    ACTION
+  }
+
   /** The changes of which a step has succeeded. They count even if a repetition finds none. */
   private List<Change> made = List.of();
 
@@ -88,7 +101,14 @@ final class ModuleRun<S extends Record, T> {
     }
     while (true) {
       try {
+        loss = Loss.NONE;
         Outcome outcome = probeAndAct();
+        if (loss != Loss.NONE && hasAnotherWorker()) {
+          if (loss == Loss.ACTION) {
+            return ChangeGate.OUTCOME_UNKNOWN;
+          }
+          continue;
+        }
         if (outcome.status() == Status.FAILED && isGrouped && !isRepeated) {
           isRepeated = true;
           continue;
@@ -102,6 +122,27 @@ final class ModuleRun<S extends Record, T> {
         madeChanges().addOtherRun();
       }
     }
+  }
+
+  private boolean hasAnotherWorker() {
+    if (context.interruption().isRequested()) {
+      return false;
+    }
+    try {
+      Reading<?> _ =
+          session.queryNow(
+              RoundTrip.Cause.LATER_PROBES, call.runAs(), Probe.output(Command.of("true")));
+    } catch (UnreachableException _) {
+      return false;
+    }
+    context
+        .events()
+        .warn(
+            Diagnostic.warning(
+                "Worker lost",
+                Place.NONE,
+                "A worker was lost while it relayed this run. Another one continues."));
+    return true;
   }
 
   private boolean isInBackground() {
@@ -193,9 +234,10 @@ final class ModuleRun<S extends Record, T> {
     if (!results.isLost() && !results.steps().markers().equals(steps.markers())) {
       notification.replaceMarkers();
     }
-    if (results.own().stream().anyMatch(Exec::exitedWithZero)) {
+    if (results.hasLostRelay() || results.own().stream().anyMatch(Exec::exitedWithZero)) {
       made = changes;
     }
+    loss = results.hasLostRelay() ? Loss.REPEATABLE : Loss.NONE;
     if (after.isEmpty()) {
       // The next run will not repeat the steps that succeeded, so it must run their handlers.
       notification.stepsFailed(
@@ -233,6 +275,14 @@ final class ModuleRun<S extends Record, T> {
             ? Optional.of(state)
             : Optional.empty();
     endSteps(results);
+    if (results.hasLostRelay()) {
+      // The next run would repeat a restart too.
+      boolean isRestart = call.instance().isHandler() && !task.has(ModuleTrait.TAKES_COMMAND_LINE);
+      loss =
+          isRestart || ChangeGate.isRepeatable(task) || task.neverChanges()
+              ? Loss.REPEATABLE
+              : Loss.ACTION;
+    }
     if (!results.succeeded()) {
       notification.stepsFailed(false);
       return stepsFailed(results, changes, before);
@@ -503,6 +553,7 @@ final class ModuleRun<S extends Record, T> {
     CallSteps steps = CallSteps.withoutMarkers(call.withEnvironment(List.of(until)));
     StepResults results = session.send(lookahead.batch(call, steps, Batch.Group.NONE, true));
     if (!results.succeeded()) {
+      loss = results.hasLostRelay() ? Loss.REPEATABLE : Loss.NONE;
       return results.isLost()
           ? Outcome.failed(results)
           : withElapsed(onHost.failed(timeoutReason, before, results.own()), start);

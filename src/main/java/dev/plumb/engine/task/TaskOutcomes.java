@@ -142,7 +142,9 @@ public final class TaskOutcomes {
           on.instance(),
           all.stream().flatMap(each -> each.changes().stream()).toList(),
           all.stream()
-              .filter(each -> each.status() == Status.CHANGED)
+
+              // A command is refused after its start only if its outcome is unknown.
+              .filter(each -> each.status() == Status.CHANGED || each.status() == Status.REFUSED)
               .map(Outcome::result)
               .toList());
     }

@@ -293,8 +293,11 @@ public final class UndoRecorder {
             : List.of(new Step.Run(AFTER.command(saved.directory(log.owner.session()))));
     StepResults results =
         applied.send(first, batch, frame.around(new Batch.Frame(List.of(before), after)), warn);
-    log.lines.clear();
-    log.left.clear();
+    // The host may lack these lines, and a repeated one does no harm.
+    if (!results.isLost()) {
+      log.lines.clear();
+      log.left.clear();
+    }
     log.hosts.add(host);
     byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(log);
     if (!after.isEmpty() && !results.isLost() && !results.hasCompletedFrame()) {

@@ -3,6 +3,7 @@ package dev.plumb.fleet.relay;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.fleet.key.FleetKey;
 import dev.plumb.fleet.key.RunKey;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.Bytes;
 import java.io.IOException;
@@ -119,7 +120,7 @@ public final class RelayChannel {
         pause();
       }
     }
-    throw new IOException("the broker or the relaying worker was lost");
+    throw new IOException(Exec.Lost.RELAY);
   }
 
   /** Executes an operation whose failure means that nothing is left to close. */

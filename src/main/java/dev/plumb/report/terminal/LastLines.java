@@ -22,44 +22,37 @@ final class LastLines {
 
   private LastLines() {}
 
-  private static boolean hasCommand(Event.RunEnded ended) {
-    return !ended.notUndone().isEmpty();
-  }
-
   static List<String> of(Event.RunEnded ended) {
     List<String> lines = new ArrayList<>();
-    List<String> skipped = new ArrayList<>();
     if (!ended.stopped().isEmpty()) {
-      skipped.add("Stopped because other hosts failed: " + HostLabel.of(ended.stopped()));
+      lines.add("Stopped because other hosts failed: " + HostLabel.of(ended.stopped()));
     }
     if (!ended.notAttempted().isEmpty()) {
-      skipped.add(
-          "Not attempted because other hosts failed: " + HostLabel.of(ended.notAttempted()));
+      lines.add("Not attempted because other hosts failed: " + HostLabel.of(ended.notAttempted()));
     }
-    List<String> hosts = new ArrayList<>(undone(ended.undone()));
-    List<String> command = new ArrayList<>();
-    if (hasCommand(ended)) {
-      NotUndone first = ended.notUndone().getFirst();
-      List<NotUndone> same =
-          ended.notUndone().stream().filter(each -> each.run().equals(first.run())).toList();
-      // An earlier run's changes can stay on a host that is undone.
-      hosts.add(
+    lines.addAll(undone(ended.undone()));
+    List<NotUndone> kept =
+        ended.notUndone().stream()
+            .filter(each -> each.run().equals(ended.notUndone().getFirst().run()))
+            .toList();
+    if (!kept.isEmpty()) {
+      lines.add(
           "%s %s changes, because %s."
               .formatted(
-                  HostLabel.of(same.stream().map(NotUndone::host).toList()),
-                  same.size() == 1 ? "keeps" : "keep",
-                  shortened(first.reason())));
-      command.add("To take back what can be: " + NotUndone.command(same));
+                  HostLabel.of(kept.stream().map(NotUndone::host).toList()),
+                  kept.size() == 1 ? "keeps" : "keep",
+                  shortened(kept.getFirst().reason())));
     }
-    // Otherwise the line about the retry file follows.
-    int room = MAX_LINES - 1 - skipped.size();
-    if (hosts.size() >= room) {
-      hosts = List.of(String.join(" ", hosts));
+    // Without a command, two lines about the retry file follow.
+    int room = MAX_LINES - (kept.isEmpty() ? 2 : 1);
+    lines.addAll(outages(ended.outages(), room - lines.size(), !kept.isEmpty()));
+    while (lines.size() > room) {
+      String first = lines.removeFirst();
+      lines.set(0, first + (first.endsWith(".") ? " " : ". ") + lines.getFirst());
     }
-    lines.addAll(skipped);
-    lines.addAll(hosts);
-    lines.addAll(outages(ended.outages(), room - hosts.size(), hasCommand(ended)));
-    lines.addAll(command);
+    if (!kept.isEmpty()) {
+      lines.add("To undo: " + NotUndone.command(kept));
+    }
     return lines;
   }
 
@@ -84,7 +77,7 @@ final class LastLines {
   }
 
   private static List<String> outages(List<Outage> all, int room, boolean hasCommand) {
-    if (all.size() <= room) {
+    if (all.size() <= Math.max(room, 1)) {
       return all.stream()
           .map(
               each ->

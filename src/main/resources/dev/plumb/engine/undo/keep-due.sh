@@ -2,6 +2,9 @@
 # usage: RUN.PROJECT.HOST COMMAND... <FIRST LINES
 # Prints what the command prints. Root also keeps the packet filter of a host that it reaches by SSH.
 # include packet-filter.sh
+# include engine/drift/record-directory.sh
+# The answer to an earlier request may have been lost.
+if [ -O "$d/undo" ] && [ -f "$d/undo/$1/due" ]; then tail -n +5 "$d/undo/$1/due"; exit 0; fi
 list=$(shift && "$@" </dev/null)
 printf '%s\n' "$list"
 (
