@@ -182,6 +182,9 @@ public final class Aftercare implements RunFollower {
   public void afterWholeRun() {
     LeftoverSearch search = LeftoverSearch.of(run);
     atEnd.accept(additions.map(search::with).orElse(search));
+    if (run.shared().tasks().mode().check()) {
+      protection.nameInterruptedRuns();
+    }
   }
 
   @Override

@@ -108,15 +108,18 @@ final class Protection {
   /** Judges all that is left after the tasks of the playbooks. */
   void afterPlays(List<PlayRun> plays) {
     List<HostRun> all = List.copyOf(run.shared().hosts().all());
-    if (context.mode().check()) {
-      earlier.name(all);
-    } else if (!plays.isEmpty()) {
+    if (!context.mode().check() && !plays.isEmpty()) {
       earlier.adopt(all);
       context
           .validations()
           .runDue(context, all.stream().filter(host -> !run.hasStopped(host.name())).toList());
       end(all, plays, plays.getLast().target().play());
     }
+  }
+
+  /** Lets a check name the runs that have not judged its hosts, once it has read their records. */
+  void nameInterruptedRuns() {
+    earlier.name(List.copyOf(run.shared().hosts().all()));
   }
 
   /**

@@ -41,7 +41,7 @@ class SafeApplyLabTest {
         HOST,
         """
         mkdir /run/till; cd /run/till; printf good >mode
-        echo 'grep -qs good mode && exec sleep 1d; sleep 2; touch died; exit 1' >run
+        echo 'grep -qs good mode* && exec sleep 1d; sleep 2; touch died; exit 1' >run
         printf '[Service]\\nWorkingDirectory=/run/till\\nExecStart=/bin/sh run\\n' >/run/systemd/system/till.service
         systemctl daemon-reload; systemctl start till
         """);
@@ -180,8 +180,10 @@ class SafeApplyLabTest {
     String site =
         SITE.replace("/mode, content: bad}", "/${item}\", content: good}, loop: [%s]")
             .replace("dest: ", "dest: \"");
+    // Other projects have declared the usual name.
     output(HOST, "rm /run/till/mode");
-    Files.writeString(project.resolve("site.yml"), site.formatted("mode, log"));
+    Files.writeString(
+        project.resolve("site.yml"), site.formatted("mode-" + project.getFileName() + ", log"));
     plumb("apply site.yml").endedWith(0);
     Files.writeString(project.resolve("site.yml"), site.formatted("log"));
     plumb("apply site.yml").endedWith(0);
