@@ -182,6 +182,31 @@ class ContainerUndoLabTest {
   }
 
   @Test
+  void runsComposeForAContainerThatACommandHasReplaced() throws IOException {
+    String up = file("web.env", "A=1") + "- command: {cmd: docker compose up -d, chdir: /srv/shop}";
+    apply(project("good", "") + up).endedWith(0);
+    String before = state();
+
+    assertThat(apply(project("bad", "") + up, "--safe").endedWith(3).out()).contains("runs again.");
+
+    assertThat(state()).isEqualTo(before);
+  }
+
+  @Test
+  void bringsAProjectBackWhoseTaskHasFailed() throws IOException {
+    String up =
+        file("web.env", "A=1")
+            + "- docker_compose_v2: {project_src: /srv/shop, wait: true, wait_timeout: 20}";
+    String database =
+        ", db: {image: '%s:%%s', stop_signal: SIGKILL, healthcheck: {test: 'true', interval: 1s}}, app: {image: '%<s:good', stop_signal: SIGKILL, environment: {V: %%<s}, depends_on: {db: {condition: service_healthy}}}"
+            .formatted(IMAGE);
+
+    takesBack(
+        project("good", database.formatted("good")) + up,
+        project("good", database.formatted("bad")) + up);
+  }
+
+  @Test
   void doesNotRepeatTheDefinitionOfAHandler() throws IOException {
     String up =
         "- {name: deploy, docker_compose_v2: {project_name: shop, definition: {services: {web: {%s}}}}}";

@@ -338,11 +338,12 @@ public final class ChangedMachine {
 
   /** Starts services after an undo, which restores only those that tasks name. */
   public synchronized void startAgain(List<DownService> services) {
+    long since = before().map(ServiceList::time).orElse(Long.MAX_VALUE);
     Map<RunAs, Set<Step>> steps = new LinkedHashMap<>();
     for (DownService each : services) {
       steps
           .computeIfAbsent(managerOf(each.service()), _ -> new LinkedHashSet<>())
-          .add(new Step.Run(ServiceCommands.start(each.service())));
+          .add(new Step.Run(ServiceCommands.start(each.service(), since)));
     }
     try {
       steps.forEach(

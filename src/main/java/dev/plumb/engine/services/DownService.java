@@ -123,7 +123,9 @@ public final class DownService {
 
   /** No command on the host changes the settings of a container that has no compose file. */
   private String settings() {
-    return service().kind() == ServiceStatus.Kind.CONTAINER && service().composeUp().isEmpty()
+    return service().kind() == ServiceStatus.Kind.CONTAINER
+            && service().composeUp().isEmpty()
+            && service().rejection().isEmpty()
         ? "\nIf its image or settings are the cause, a restart cannot help. Correct the task, and apply again."
         : "";
   }

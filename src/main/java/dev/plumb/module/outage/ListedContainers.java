@@ -27,6 +27,9 @@ final class ListedContainers {
   /** A scheduler replaces these under other names, and on other hosts. */
   private static final Pattern SCHEDULED = Pattern.compile("(mesos-|k8s_).*");
 
+  /** The words between those that select a project and the name of a service. */
+  static final List<String> UP = List.of("up", "-d", "--force-recreate");
+
   private ListedContainers() {}
 
   static List<ServiceStatus> of(ServiceList.Sections output) {
@@ -116,7 +119,8 @@ final class ListedContainers {
         words.addAll(path.isEmpty() ? List.of() : List.of(pair[0], path));
       }
     }
-    words.addAll(List.of("up", "-d", "--force-recreate", labels.get("service")));
+    words.addAll(UP);
+    words.add(labels.getOrDefault("service", ""));
     return words;
   }
 }

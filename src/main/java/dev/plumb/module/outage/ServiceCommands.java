@@ -79,10 +79,18 @@ public final class ServiceCommands {
         .withTimeout(TIMEOUT);
   }
 
-  public static Command start(ServiceStatus service) {
-    return START
-        .command(kind(service), service.name(), service.user(), remedy(service))
-        .withTimeout(TIMEOUT);
+  public static Command start(ServiceStatus service, long since) {
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                kind(service),
+                service.name(),
+                service.user(),
+                remedy(service),
+                Long.toString(since)));
+    List<String> up = service.composeUp();
+    words.addAll(up.subList(0, Math.max(0, up.size() - ListedContainers.UP.size() - 1)));
+    return START.command(words.toArray(String[]::new)).withTimeout(TIMEOUT);
   }
 
   /** Returns the command with which a person brings a service back, once the cause is removed. */
