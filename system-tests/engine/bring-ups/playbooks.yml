@@ -179,9 +179,14 @@ sudoers:
   about: rules of sudo for the account and the programs of a package
   tasks:
     - apt: {name: [munin-node]}
+    # With the package's address, the service does not start on a lab host.
+    - lineinfile: {path: /etc/munin/munin-node.conf, regexp: "^host ", line: host 127.0.0.1}
+      notify: restart munin
     - copy: {dest: /etc/sudoers.d/munin, mode: "0440", content: "Cmnd_Alias MUNIN = /usr/sbin/munin-run\nDefaults:munin !requiretty\nmunin ALL=(root) NOPASSWD: MUNIN\n", validate: visudo -cf %s}
     - copy: {dest: /etc/cron.d/munin-load, mode: "0644", content: "0 * * * * munin sudo munin-run load\n"}
-  works: runuser -u munin -- sudo -n munin-run load
+  handlers:
+    - {name: restart munin, service: {name: munin-node, state: restarted}}
+  works: systemctl is-active munin-node && runuser -u munin -- sudo -n munin-run load
 
 sshd-certificate:
   about: drop-ins of sshd with a host key that a command makes, and an override of the playbook's own
