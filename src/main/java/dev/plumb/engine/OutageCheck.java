@@ -197,7 +197,9 @@ public final class OutageCheck {
 
   /** Returns whether the run has broken something by the tasks of a host that worked before. */
   public boolean isHarmful(HostRun host) {
-    return harmful.contains(host.name()) || isLeftStopped(host);
+    return harmful.contains(host.name())
+        || context.validations().hasAvertedOutage(host.name())
+        || isLeftStopped(host);
   }
 
   /** A failure may have come between the stop of a service and the task that names it again. */

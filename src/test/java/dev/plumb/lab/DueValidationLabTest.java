@@ -120,7 +120,7 @@ class DueValidationLabTest {
           .contains("/srv/due.conf", "The service still runs", "Validations: 1 failed.");
       assertThat(output(HOST, process)).isEqualTo(before);
 
-      output(HOST, "rm -f /etc/nginx/conf.d/due.conf");
+      output(HOST, "test ! -e /etc/nginx/conf.d/due.conf");
       assertThat(
               apply(
                   0,

@@ -190,6 +190,8 @@ class ValidationLabTest {
     - copy: {dest: /etc/cron.d/view, content: "@daily nemo true\\n"}
     - systemd: {daemon_reload: true}
     - command: systemctl daemon-reload
+    - {command: sshd -t, changed_when: false}
+    - {command: visudo -c, changed_when: false}
     - service: {name: cron, state: stopped}
     """))
         .contains("Validations: 2 failed.");

@@ -210,6 +210,13 @@ public final class ServiceWatch {
         .toList();
   }
 
+  /** Returns whether one of some units was up before the run's first change. */
+  public boolean wasUp(HostSession session, List<String> units) {
+    return before(session).stream()
+        .flatMap(list -> list.services().values().stream())
+        .anyMatch(service -> service.isUp() && units.stream().anyMatch(service.names()::contains));
+  }
+
   public DeadServices dead() {
     return dead;
   }

@@ -38,6 +38,7 @@ final class DueValidations {
   private final Map<PendingChanges, ChangedHost> machines = new ConcurrentHashMap<>();
   private final Set<Key> judged = ConcurrentHashMap.newKeySet();
   private final Set<Key> open = ConcurrentHashMap.newKeySet();
+  private final Set<HostName> averted = ConcurrentHashMap.newKeySet();
 
   /** The check's form of each validator, which knows the files that the playbook declares. */
   private final Map<Key, Validator> planned = new ConcurrentHashMap<>();
@@ -71,6 +72,10 @@ final class DueValidations {
             .mayBeFirst(call, title -> open.contains(new Key(host.name(), title)));
   }
 
+  boolean hasAvertedOutage(HostName host) {
+    return averted.contains(host);
+  }
+
   Outcome around(HostCall<?, ?> onHost, Impact impact, Supplier<Outcome> steps) {
     TaskContext context = onHost.task().context();
     ModuleCall<?, ?> call = onHost.call();
@@ -83,6 +88,9 @@ final class DueValidations {
       verdicts.forEach(verdict -> report.replace(verdict, context));
       for (ValidatorVerdict verdict : verdicts) {
         if (verdict.result() == Kind.FAILED) {
+          if (context.services().wasUp(onHost.session(), ChangedHost.unitsOf(call, impact))) {
+            averted.add(source.host());
+          }
           return ValidationReport.failure(
               verdict, context, "changed", "\nThe service still runs with its former settings.");
         }

@@ -164,10 +164,11 @@ final class ModuleCheck<S extends Record, T> {
     Task written = call.instance().task();
     if (task.context().mode().check()
         && written.has(ModuleTrait.TAKES_COMMAND_LINE)
-        && !written.neverChanges()
         && !module.onlyReads(call.spec())) {
       for (Step step : call.steps(impact.changes())) {
-        if (step instanceof Step.Run(Command command)) {
+        if (step instanceof Step.Run(Command command) && written.neverChanges()) {
+          validations.addUnchanging(task, session, command);
+        } else if (step instanceof Step.Run(Command command)) {
           pending.addUnplanned(call.instance(), arguments(command));
           validations.addUnplanned(task, session, command.words());
         }

@@ -11,6 +11,7 @@ import dev.plumb.engine.validation.ValidatorVerdict;
 import dev.plumb.engine.validation.ViewEntry.Source;
 import dev.plumb.engine.validation.ViewEntry.Validator;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
@@ -71,6 +72,23 @@ public final class Validations {
   /** Sends the steps of a call in an apply, unless a service would load files that it rejects. */
   Outcome around(HostCall<?, ?> onHost, Supplier<Impact> impact, Supplier<Outcome> steps) {
     return due.isEmpty() ? steps.get() : due.get().around(onHost, impact.get(), steps);
+  }
+
+  /**
+   * Returns whether a validator has kept a service that ran before from a restart. Its next one
+   * would fail, so the files need an undo as much as after an outage.
+   */
+  public boolean hasAvertedOutage(HostName host) {
+    return due.isPresent() && due.get().hasAvertedOutage(host);
+  }
+
+  /** Notes a command that reports no change: it may only test files or control a service. */
+  void addUnchanging(HostTask task, HostSession session, Command command) {
+    if (isEnabled) {
+      machine(session)
+          .addUnchanging(
+              source(task, task.instance().task().inherited().noLog().isPresent()), command);
+    }
   }
 
   /** Returns whether a validator must see the host before a call changes it. */

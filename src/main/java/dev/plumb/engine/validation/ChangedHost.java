@@ -168,6 +168,11 @@ public final class ChangedHost {
     startedBy(call, impact, ServiceControl::loads).forEach(each -> each.isLoaded = true);
   }
 
+  /** Returns the units that a plan starts, restarts or reloads. */
+  public static List<String> unitsOf(ModuleCall<?, ?> call, Impact impact) {
+    return ServiceControl.of(call, impact).map(ServiceControl::started).orElse(List.of());
+  }
+
   private List<Due> startedBy(
       ModuleCall<?, ?> call, Impact impact, Predicate<ServiceControl> kind) {
     List<String> units =

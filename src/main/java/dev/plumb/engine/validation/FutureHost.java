@@ -13,6 +13,7 @@ import dev.plumb.engine.validation.ViewEntry.Validator;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
@@ -256,6 +257,17 @@ public final class FutureHost {
       }
     }
     addWithoutContent(source, "\"" + source.name() + "\"");
+  }
+
+  /** Adds a command that reports no change. Any other than these may still make one. */
+  public synchronized void addUnchanging(Source source, Command command) {
+    if (ServiceControl.of(command.words()).isPresent()) {
+      commands.add(source.task());
+      entries.addAll(PlanEntries.unplanned(source, command.words()));
+    } else if (KnownProgram.runBy(command).isPresent()
+        && command.words().stream().noneMatch(word -> word.matches("(?s).*[;&|\\n].*"))) {
+      commands.add(source.task());
+    }
   }
 
   /** Returns whether the view can show more of a query than the host does. */
