@@ -95,6 +95,7 @@ final class Protection {
     Set<HostName> failed =
         Set.copyOf(EngineRun.names(hosts.stream().filter(HostRun::isFailed).toList()));
     earlier.adopt(hosts);
+    context.validations().runDue(context, finished);
     return judge(
         new Turn(
             hosts,

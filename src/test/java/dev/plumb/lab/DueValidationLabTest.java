@@ -3,6 +3,8 @@ package dev.plumb.lab;
 import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +57,22 @@ class DueValidationLabTest {
             "play.yml:4",
             "Validations: 1 failed.")
         .doesNotContain("--no-safe");
+  }
+
+  @Test
+  void stopsARollingPlayAtTheFirstRejection() throws IOException {
+    Path play =
+        Files.writeString(
+            folder.resolve("rolling.yml"),
+            "- hosts: node1,node2\n  serial: 1\n  tasks:\n"
+                + (JOB.formatted("true") + COMMAND).indent(4));
+    try {
+      assertThat(LabHosts.plumb("apply", play.toString(), "--safe").endedWith(3).out())
+          .contains("no such user: duke", "Validations: 1 failed, 1 not validated.");
+      output(HOST, "test ! -e /etc/cron.d/due");
+    } finally {
+      output("node1", "rm -f /etc/cron.d/due");
+    }
   }
 
   @Test
