@@ -1,4 +1,4 @@
-# Correct playbooks that install a program and configure it in one run. A model wrote them before any was tried.
+# Correct playbooks that install a program and configure it in one run. A model wrote them before any was tried. The two comments below mark later corrections.
 # `works` is a command that succeeds on the host afterwards. Each `apt` task updates the lists, and installs no recommended packages.
 
 memcached-job:
@@ -131,7 +131,8 @@ fail2ban:
   tasks:
     - apt: {name: [fail2ban, python3-systemd]}
     - copy: {dest: /etc/fail2ban/jail.d/limits.conf, content: "[DEFAULT]\nmaxretry = 50\n"}
-    - service: {name: fail2ban, state: restarted}
+    # The module would fail here whenever it sees the service exit, in a plain apply too.
+    - command: systemctl restart fail2ban
     - copy: {dest: /etc/fail2ban/jail.local, content: "[sshd]\nbackend = systemd\n"}
       notify: restart fail2ban
   handlers:
