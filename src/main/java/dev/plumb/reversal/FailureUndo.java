@@ -135,6 +135,18 @@ final class FailureUndo {
     }
   }
 
+  /** Notes the undo that may end an outage which has not failed its host. */
+  void noteOutage(HostRun host, Set<SavedRun> interrupted) {
+    String reason = "the run has no --safe";
+    if (options.keepUndo() > 0 && context.undo().hasState(host.name())) {
+      keep(host, reason);
+    } else {
+      interrupted.stream()
+          .findFirst()
+          .ifPresent(earlier -> run.note(new NotUndone(host.name(), reason, earlier.id())));
+    }
+  }
+
   /** Notes the hosts that an interruption leaves with changes. */
   void noteInterruption(List<HostRun> hosts) {
     hosts.stream()

@@ -142,6 +142,13 @@ final class Protection {
       failures.noteInterruption(hosts);
     } else {
       health.warnOfNeverPassed();
+      hosts.stream()
+          .filter(
+              host ->
+                  !options.isGuarded()
+                      && !outages.remaining(host.name()).isEmpty()
+                      && outages.isHarmful(host))
+          .forEach(host -> failures.noteOutage(host, earlier.of(host)));
       due.finish(name -> run.host(name).filter(HostRun::isUnreachable).isEmpty());
     }
   }
@@ -217,7 +224,7 @@ final class Protection {
     hosts.stream()
         .filter(host -> reopened.contains(host) ? !stillLost.contains(host) : !lost.contains(host))
         .forEach(host -> outages.recovered(host.name(), Outage.LOGIN));
-    health.afterUndo(hosts, turn.play());
+    health.afterUndo(hosts.stream().filter(this::isChanged).toList(), turn.play());
   }
 
   /** No handler loads rules whose file the undo has removed. */
@@ -266,13 +273,13 @@ final class Protection {
     List<HostRun> changed =
         turn.finished().stream()
             .filter(host -> !host.isUnreachable() && !failures.isUndone(host))
-            .filter(
-                host ->
-                    host.summary().changed() > 0
-                        || failures.hasLog(host)
-                        || !earlier.of(host).isEmpty())
+            .filter(this::isChanged)
             .toList();
     return health.compare(only(changed, turn), changed, turn.play());
+  }
+
+  private boolean isChanged(HostRun host) {
+    return host.summary().changed() > 0 || failures.hasLog(host) || !earlier.of(host).isEmpty();
   }
 
   private static Optional<List<HostName>> only(List<HostRun> hosts, Turn turn) {

@@ -137,4 +137,19 @@ class SafeApplyTest {
 
     assertThat(project.file("release")).as(project::output).doesNotExist();
   }
+
+  @Test
+  void appliesAndUndoesAPlanWithTheBecomeUserOfAnsible() {
+    project.write("plumb.yml", "safe: true\nansible: true\nkeep_undo: 1\n");
+    project.write("ansible.cfg", "[privilege_escalation]\nbecome_user = root\n");
+    String plan = project.path("site.plan");
+    assertThat(project.run("plan", release("new"), "-o", plan)).as(project::output).isEqualTo(2);
+
+    assertThat(project.plumb("apply", "--plan", plan)).as(project::output).isZero();
+    assertThat(project.plumb("undo", "last", "-i", "localhost,", "-c", "local"))
+        .as(project::output)
+        .isZero();
+
+    assertThat(project.file("release")).doesNotExist();
+  }
 }

@@ -96,6 +96,34 @@ class NewLoginLabTest {
   }
 
   @Test
+  void asksForASecondFactorOnlyOnce() throws Exception {
+    output(
+        HOST,
+        "printf 'KbdInteractiveAuthentication yes\\nMatch User admin\\nAuthenticationMethods publickey,keyboard-interactive\\n' >/etc/ssh/sshd_config.d/00.conf; systemctl restart ssh");
+    Files.writeString(
+        folder.resolve("site.yml"),
+        "- {hosts: node1, tasks: [{copy: {dest: ~/note, content: x}}]}");
+    Path shown = folder.resolve("terminal");
+    String apply =
+        "%s apply site.yml --safe -e ansible_user=admin -i %s"
+            .formatted(Path.of("plumb").toAbsolutePath(), LabHosts.inventory());
+    Process terminal =
+        new ProcessBuilder("timeout", "120", "script", "-qec", apply, "/dev/null")
+            .directory(folder.toFile())
+            .redirectOutput(shown.toFile())
+            .start();
+    while (terminal.isAlive() && !Files.readString(shown).contains("Password:")) {
+      LabHosts.pause(100);
+    }
+
+    terminal.outputWriter().append("plumb-lab\n").flush();
+
+    assertThat(terminal.waitFor()).as(Files.readString(shown)).isZero();
+    assertThat(Files.readString(shown)).containsOnlyOnce("Password:").doesNotContain("Warning");
+    assertThat(output(HOST, "journalctl -u ssh")).doesNotContain("authentication failure");
+  }
+
+  @Test
   void followsAPortThatMovesWithoutTheSettingsOfSshd() {
     String tasks =
         """

@@ -192,6 +192,17 @@ class SafeApplyLabTest {
   }
 
   @Test
+  void namesTheUndoOfAnOutageWithoutSafe() throws IOException {
+    Files.writeString(project.resolve("site.yml"), SITE);
+
+    String last =
+        plumb("apply site.yml --keep-undo 1").endedWith(0).out().lines().toList().getLast();
+
+    plumb(last.replaceFirst(".*: plumb ", "")).endedWith(0);
+    assertThat(output(HOST, "systemctl is-active till")).isEqualTo("active");
+  }
+
+  @Test
   void comparesTheServicesOfAnUndo() throws IOException {
     output(HOST, "printf bad >/run/till/mode");
     Files.writeString(project.resolve("site.yml"), SITE.replace("bad", "good"));

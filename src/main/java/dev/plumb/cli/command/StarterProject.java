@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +19,8 @@ final class StarterProject {
   static final String ROLE = "hello";
   static final String SCHEMA = "plumb.schema.json";
   static final String GITIGNORE = ".gitignore";
+
+  private static final String HEALTH = "health.yml";
 
   private static final List<String> ROLE_FILES =
       List.of(
@@ -35,10 +39,17 @@ final class StarterProject {
    */
   static NewFiles project(Value schema, boolean withGitignore, Path directory) {
     NewFiles files = role(ROLE, true);
-    files.add("plumb.yml", read("project/plumb.yml", ROLE) + projectSetting(directory));
+    String settings = read("project/plumb.yml", ROLE);
+    if (Files.exists(directory.resolve(HEALTH), LinkOption.NOFOLLOW_LINKS)) {
+      // The directory's own playbook of that name may change hosts.
+      settings = settings.replace("health: ", "# health: ");
+    } else {
+      files.add(HEALTH, schemaHint("") + read("project/" + HEALTH, ROLE));
+    }
+    files.add("plumb.yml", settings + projectSetting(directory));
     files.add("inventory/hosts.yml", read("project/inventory/hosts.yml", ROLE));
     files.add("site.yml", schemaHint("") + read("project/site.yml", ROLE));
-    files.add("health.yml", schemaHint("") + read("project/health.yml", ROLE));
+
     files.add(SCHEMA, JsonWriter.readable(schema) + "\n");
     if (withGitignore) {
       files.add(GITIGNORE, read("project/gitignore", ROLE));

@@ -28,7 +28,8 @@ final class LoginAttempts {
     /** Returns the same login, which fails where it would ask the user. */
     PossibleLogin unattended() {
       List<SshDirective> options = new ArrayList<>(target.login().options());
-      options.addFirst(SshDirective.parse("BatchMode yes", Place.NONE));
+      // With BatchMode, PAM would log a failure, which fail2ban counts.
+      options.addFirst(SshDirective.parse("KbdInteractiveAuthentication no", Place.NONE));
       return with(target.login().port(), target.login().user(), as, options);
     }
 
