@@ -94,7 +94,7 @@ final class Preflight {
             Diagnostic.warning(
                 "Not validated",
                 result.place().withoutText(),
-                "The check before the apply has failed at this task on %s, so the files of later tasks are not validated."
+                "The check before the apply has failed at this task on %s, so the files of later tasks are validated only when they are on the host."
                     .formatted(result.host())));
       }
     }
