@@ -10,7 +10,10 @@ complaints() {
       # Each line is a LOG. "Contains errors" also follows a correct setting that needs a restart.
       own_log "$@" | grep -aF "[$(inner_pid "$2")]" | awk '/received SIGHUP/ { all = bad = ""; next } { all = all $0 "\n" }
         /was not reloaded|no changes were applied|invalid value for parameter|outside the valid range|requires a .* value/ { bad = 1 } END { if (bad) printf "%s", all }' ;;
-    [!/]*:haproxy) manager show -p StatusText,StateChangeTimestamp -- "$1" | tr '\n' ' ' | grep 'Reload failed' ;;
+    # Version 2.6 reports nothing to systemd, but its master executes itself with the count of failures in a row.
+    [!/]*:haproxy)
+      manager show -p StatusText,StateChangeTimestamp -- "$1" | tr '\n' ' ' | grep 'Reload failed' ||
+        tr '\0' '\n' <"/proc/$2/environ" | tr '|' '\n' | grep '^type=m;' | grep -o 'reloads=[0-9]*;failedreloads=[1-9][0-9]*' ;;
   esac
 }
 inner_pid() { sed -n 's/^NSpid:.*[^0-9]//p' "/proc/$1/status"; }
