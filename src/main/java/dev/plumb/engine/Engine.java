@@ -356,6 +356,7 @@ public final class Engine implements RunExecutor {
                 () -> preparer.inputs().inventory().vars().keySet(),
                 publisher::warn),
             options.forceHandlers(),
+            options.records().safe() && !check,
             hooks.accepts()),
         modules,
         options,

@@ -291,13 +291,20 @@ public final class PlayRun {
       }
       case REFRESH_INVENTORY -> refreshInventory(instance);
       case CLEAR_FACTS -> on.forEach(host -> host.vars().clearFacts());
-      case RESET_CONNECTION ->
-          on.forEach(
-              host -> {
-                host.followLogin(context.sessions(), instance.play());
-                host.session().reset();
-              });
+      case RESET_CONNECTION -> runner.forEach(on, this::resetConnection);
       case NOOP -> {}
+    }
+  }
+
+  private void resetConnection(HostRun host) {
+    boolean hasMoved = host.followLogin(context.sessions(), play);
+    if (shared.isSafe()
+        && !hasMoved
+        && host.login().newLogin().isLost(context.sessions(), host.session(), play)) {
+      // A later task may open the way again. Otherwise the undo needs this connection.
+      host.session().renewShells();
+    } else {
+      host.session().reset();
     }
   }
 

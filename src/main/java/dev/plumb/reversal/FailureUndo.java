@@ -225,35 +225,43 @@ final class FailureUndo {
     resume.forEach(Runnable::run);
   }
 
-  /** Notes for the summary how far the undo of some hosts has got. */
-  void summarize(List<HostRun> hosts) {
-    for (HostRun host : hosts) {
-      HostName name = host.name();
-      List<String> down = outages.remaining(name);
-      String undone = lastUndone.get(name);
-      if (undone != null && !restored.contains(name) && context.interruption().isRequested()) {
-        run.note(new NotUndone(name, "its undo was interrupted", undone));
-        continue;
-      }
-      if (undone != null) {
-        run.noteUndone(
-            name,
-            Stream.concat(down.stream(), remaining.getOrDefault(name, Set.of()).stream()).toList());
-      }
-      Optional<String> before = down.isEmpty() ? Optional.empty() : failedBefore(host);
-      if (before.isPresent()) {
-        run.note(new NotUndone(name, "an earlier run has failed there", before.get()));
-      } else if (undone != null && !restored.contains(name)) {
-        context
-            .events()
-            .warn(
-                Diagnostic.warning(
-                    "Undo unfinished",
-                    Place.NONE,
-                    "%s is not as before the run. To try again:\n    plumb undo %s --limit %s"
-                        .formatted(name, undone, name)));
-        run.note(new NotUndone(name, "its undo has not finished", undone));
-      }
+  /**
+   * Notes for the summary how far the undo of a host has got.
+   *
+   * @param interrupted the runs that this one has continued there, the latest first
+   */
+  void summarize(HostRun host, Set<SavedRun> interrupted) {
+    HostName name = host.name();
+    String undone = lastUndone.get(name);
+    boolean isUnfinished = undone != null && !restored.contains(name);
+    if (undone != null && isUnfinished && context.interruption().isRequested()) {
+      run.note(new NotUndone(name, "its undo was interrupted", undone));
+      return;
+    }
+    List<String> down = outages.remaining(name);
+    if (undone != null) {
+      run.noteUndone(
+          name,
+          Stream.concat(down.stream(), remaining.getOrDefault(name, Set.of()).stream()).toList());
+    }
+    Optional<String> earlier =
+        interrupted.stream()
+            .map(SavedRun::id)
+            .filter(id -> undone == null || id.compareTo(undone) < 0)
+            .findFirst()
+            .or(() -> down.isEmpty() ? Optional.empty() : failedBefore(host));
+    if (earlier.isPresent()) {
+      run.note(new NotUndone(name, "an earlier run has not finished there", earlier.get()));
+    } else if (undone != null && isUnfinished) {
+      context
+          .events()
+          .warn(
+              Diagnostic.warning(
+                  "Undo unfinished",
+                  Place.NONE,
+                  "%s is not as before the run. To try again:\n    plumb undo %s --limit %s"
+                      .formatted(name, undone, name)));
+      run.note(new NotUndone(name, "its undo has not finished", undone));
     }
   }
 

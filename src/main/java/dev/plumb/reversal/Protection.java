@@ -207,7 +207,7 @@ final class Protection {
       failures.undo(still, Optional.of(interrupted), turn.plays(), turn.play());
       afterUndo(still, turn);
     }
-    failures.summarize(hosts);
+    hosts.forEach(host -> failures.summarize(host, earlier.of(host)));
   }
 
   private void afterUndo(List<HostRun> hosts, Turn turn) {

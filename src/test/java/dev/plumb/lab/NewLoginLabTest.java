@@ -76,6 +76,15 @@ class NewLoginLabTest {
   }
 
   @Test
+  void keepsTheLastConnectionInSpiteOfAReset() {
+    String tasks =
+        "- command: iptables -A INPUT -p tcp --syn -j REJECT\n- meta: reset_connection\n- ping:";
+
+    assertThat(LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(3).out())
+        .contains("the login on node1 failed, and works again.");
+  }
+
+  @Test
   void undoesAModeThatMakesSshdIgnoreTheKeys() {
     String tasks = "- {file: {path: /home/deploy, mode: '0777'}, become: true}";
 

@@ -90,6 +90,16 @@ public final class NewLogin {
         && session.target().filter(target -> target.kind() == Target.Kind.SSH).isPresent();
   }
 
+  /** Returns whether the changes so far have ended the login. The last attempt stays due. */
+  public boolean isLost(HostSessions sessions, HostSession session, Play play) {
+    if (!isDue(session)) {
+      return false;
+    }
+    boolean isLost = attempt(sessions, session, play) instanceof Result.Lost;
+    isDue = true;
+    return isLost;
+  }
+
   /** Logs in beside a session, and becomes the user who has changed the host. */
   public Result attempt(HostSessions sessions, HostSession session, Play play) {
     isDue = false;
