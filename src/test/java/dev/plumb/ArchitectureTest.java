@@ -428,6 +428,7 @@ class ArchitectureTest {
           row(
               "engine.undo",
               "What a run saves on its hosts for an undo",
+              "module.internal",
               "engine.hook",
               "json",
               "engine.handler",

@@ -11,6 +11,7 @@ import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.engine.task.TaskOutcomes;
 import dev.plumb.project.playbook.Play;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,9 +70,10 @@ public final class LoginCheck {
     return lost;
   }
 
+  /** An interruption must not close the last connection unnoticed. */
   private boolean isDue(HostRun host) {
     return !host.isUnreachable()
-        && !context.interruption().isRequested()
+        && !context.interruption().isAborted()
         && host.login().newLogin().isDue(host.session());
   }
 
@@ -86,6 +88,20 @@ public final class LoginCheck {
       case NewLogin.Result.Lost(String attempts) -> {
         // The former login files have not helped, but the undo may.
         return Optional.of(attempts);
+      }
+      case NewLogin.Result.Unreachable(String attempts) -> {
+        if (confirmation.status() != Status.UNREACHABLE) {
+          new OwnTask("login", play, Place.NONE, context)
+              .end(
+                  List.of(host),
+                  Outcome.failed(
+                          Diagnostic.error(
+                              "Login lost",
+                              "After the changes, the connection has ended, and the host accepts no new login:\n%s\nplumb cannot undo them. Use the host's console. The rules of a firewall must accept the port of SSH."
+                                  .formatted(attempts)))
+                      .with(Status.UNREACHABLE));
+          return Optional.empty();
+        }
       }
       case NewLogin.Result.Works(Optional<String> moved) ->
           moved.ifPresent(

@@ -42,7 +42,7 @@ final class HealthCheck {
   /** How long a service that was just restarted gets to answer. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-  private static final HostName LOCALHOST = new HostName("localhost");
+  static final HostName LOCALHOST = new HostName("localhost");
 
   /**
    * The answer to a task or to an item of its loop.
@@ -109,7 +109,7 @@ final class HealthCheck {
   /**
    * Asks again, and reports what has stopped or begun to work.
    *
-   * @param only empty for all hosts
+   * @param only the hosts whose answers count; empty for all
    * @param suspects one of them is at fault for its own answers, and all for those of other hosts
    * @return those that are at fault
    */
@@ -124,7 +124,12 @@ final class HealthCheck {
             && (pause == 1 || System.nanoTime() < deadline);
         pause *= 2) {
       context.sessions().pause(Duration.ofSeconds(pause));
-      answers = ask(only);
+      // A task may have failed for lack of the facts or results of other hosts.
+      answers =
+          ask(Optional.empty()).stream()
+              .filter(
+                  answer -> only.map(hosts -> hosts.contains(answer.result().host())).orElse(true))
+              .toList();
     }
     Set<HostRun> blamed = new LinkedHashSet<>();
     for (Answer answer : context.interruption().isRequested() ? List.<Answer>of() : answers) {

@@ -14,6 +14,7 @@ import dev.plumb.engine.undo.DueComparisons;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.value.HostName;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ final class Protection {
         new Turn(
             hosts,
             finished,
-            machine -> otherPlays.isEmpty() || failed.contains(machine),
+            machine -> (isRolling && otherPlays.isEmpty()) || failed.contains(machine),
             false,
             done,
             batch.target().play()));
@@ -184,6 +185,12 @@ final class Protection {
     undo(failures.select(failed, byTask), turn);
     logIn(failed, turn);
     undo(failures.harmful(failed), turn);
+    if (context.interruption().isRequested()) {
+      // The undo is out of reach, but the next run needs a login to make it.
+      failed.stream()
+          .filter(host -> outages.isDown(host.name(), Outage.LOGIN))
+          .forEach(this::restoreFilter);
+    }
     return failed.stream().anyMatch(host -> !host.isUnreachable() || failures.hasLog(host));
   }
 
@@ -238,7 +245,7 @@ final class Protection {
             Diagnostic.warning(
                 "Packet filter restored",
                 Place.NONE,
-                "The undo has not brought the login on %s back, so plumb has loaded the rules from before the run. What the undo could not take back may load the new ones again at the next boot."
+                "To bring the login on %s back, plumb has loaded the rules from before the run. A file that no undo takes back may load the new ones again at the next boot."
                     .formatted(host.name())));
     host.login().newLogin().repeat();
     return true;
@@ -275,15 +282,16 @@ final class Protection {
             .filter(host -> !host.isUnreachable() && !failures.isUndone(host))
             .filter(this::isChanged)
             .toList();
-    return health.compare(only(changed, turn), changed, turn.play());
+    List<HostName> asked = new ArrayList<>(EngineRun.names(changed));
+    if (turn.isLast().test(HealthCheck.LOCALHOST)) {
+      // The control machine may ask the hosts from outside.
+      asked.add(HealthCheck.LOCALHOST);
+    }
+    return health.compare(Optional.of(asked).filter(_ -> !turn.isEnd()), changed, turn.play());
   }
 
   private boolean isChanged(HostRun host) {
     return host.summary().changed() > 0 || failures.hasLog(host) || !earlier.of(host).isEmpty();
-  }
-
-  private static Optional<List<HostName>> only(List<HostRun> hosts, Turn turn) {
-    return Optional.of(EngineRun.names(hosts)).filter(_ -> !turn.isEnd());
   }
 
   /** Lets the end of an undo remove what the undone run has left to compare. */

@@ -109,4 +109,38 @@ class HealthTest {
     assertThat(apply("best", "--safe")).as(project::output).isEqualTo(5);
     assertThat(project.file("settings")).hasContent("better");
   }
+
+  private int roll(String content) {
+    project.write("one", "good");
+    project.write("two", "good");
+    String site =
+        project.write(
+            "site.yml",
+            located(
+                "- {hosts: all, serial: 1, gather_facts: false, tasks: [{copy: {dest: \"@${inventory_hostname}\", content: %s}}]}"
+                    .formatted(content)));
+    return project.plumb(
+        "apply", site, "--safe", "-c", "local", "-i", "one,two", "--lock-timeout", "600");
+  }
+
+  @Test
+  void letsABatchUseTheResultsOfOtherHosts() {
+    health(
+        "- {command: id, register: said}\n- assert: {that: hostvars.two.said.rc + hostvars.one.said.rc == 0}\n");
+
+    assertThat(roll("better")).as(project::output).isZero();
+  }
+
+  @Test
+  void stopsARolloutThatOnlyTheControlMachineSeesFail() {
+    project.write(
+        "health.yml",
+        located(
+            "- {hosts: localhost, gather_facts: false, tasks: [{command: grep -q good @one}]}"));
+
+    assertThat(roll("bad")).as(project::output).isEqualTo(3);
+
+    assertThat(project.output()).contains("Not attempted because other hosts failed: two");
+    assertThat(project.file("one")).hasContent("good");
+  }
 }

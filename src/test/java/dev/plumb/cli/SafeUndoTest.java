@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a safe apply takes a failed host back, and what it leaves. */
@@ -101,6 +102,25 @@ class SafeUndoTest {
 
     assertThat(project.file("key")).as(project::output).content().contains("5f2a9c41d07be863");
     assertThat(project.file("settings")).hasContent("old");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "bookworm, creates: none",
+    "web01.example.com, creates: none",
+    "5f2a9c41d07be863, chdir: /"
+  })
+  void restoresAFileThatOnlyQuotesACommand(String output, String argument) {
+    String tasks =
+        """
+        - {shell: echo %s, args: {%s}, when: true, register: said}
+        - copy: {dest: "@settings", content: "name ${said.stdout}"}
+        """
+            .formatted(output, argument);
+
+    assertThat(apply(tasks + FAILURE, "--undo-on-failure")).as(project::output).isEqualTo(3);
+
+    assertThat(project.file("settings")).as(project::output).hasContent("old");
   }
 
   @Test

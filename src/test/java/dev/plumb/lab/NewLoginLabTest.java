@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,46 @@ class NewLoginLabTest {
 
     assertThat(LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(3).out())
         .contains("the login on node1 failed, and works again.");
+  }
+
+  @Test
+  @Tag("long")
+  void stopsARolloutThatEndsTheOpenConnectionToo() throws IOException {
+    Path site =
+        Files.writeString(
+            folder.resolve("site.yml"),
+            """
+            - hosts: node1:node2
+              serial: 1
+              gather_facts: false
+              tasks:
+                - shell: setsid sh -c 'sleep 0.5; iptables -A INPUT -p tcp -j REJECT --reject-with tcp-reset' >/dev/null 2>&1 &
+                  when: inventory_hostname == 'node1'
+                - {command: sleep 1, delegate_to: localhost}
+            """);
+
+    assertThat(LabHosts.plumb("apply", site.toString(), "--safe").endedWith(4).out())
+        .contains("Login lost", "Not attempted because other hosts failed: node2");
+  }
+
+  @Test
+  void opensThePortAgainAfterAnInterruption() throws Exception {
+    Path site =
+        Files.writeString(
+            folder.resolve("site.yml"),
+            """
+            - hosts: node1
+              tasks:
+                - command: iptables -A INPUT -p tcp --syn -j REJECT
+                - {shell: "kill -INT $(cat pid); sleep 1", delegate_to: localhost}
+            """);
+    String apply =
+        "echo $$ >pid; exec env --default-signal=INT %s apply %s --safe -i %s"
+            .formatted(Path.of("plumb").toAbsolutePath(), site, LabHosts.inventory());
+
+    LabHosts.run(new ProcessBuilder("sh", "-c", apply).directory(folder.toFile())).endedWith(130);
+
+    assertThat(output(HOST, "iptables -S")).doesNotContain("REJECT");
   }
 
   @Test

@@ -79,7 +79,7 @@ public final class LoginGuard {
   /** Must be called before steps run. Returns a warning if they are not protected. */
   public Optional<Diagnostic> before(HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
     if (!steps.stream().allMatch(Step::leavesHostUnchanged)) {
-      newLogin.before(call);
+      newLogin.before(call, steps);
     }
     if (call.instance().task().has(ModuleTrait.STOPS_HOST)
         && steps.stream().noneMatch(Step.Reconnect.class::isInstance)) {

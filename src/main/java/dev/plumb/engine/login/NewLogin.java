@@ -5,10 +5,13 @@ import dev.plumb.engine.login.LoginAttempts.PossibleLogin;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.remote.ssh.LoginRejection;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +36,8 @@ public final class NewLogin {
 
   private static final int MAX_QUIET_SECONDS = 300;
   private static final int MAX_PORTS = 3;
+  private static final Pattern SHUTDOWN =
+      Pattern.compile("\\b(reboot|shutdown|poweroff|halt|kexec|telinit)\\b");
   private static final ShellScript OBSTACLES = ShellScript.of(NewLogin.class, "login-obstacles.sh");
 
   /** How the login has ended. */
@@ -48,6 +54,9 @@ public final class NewLogin {
 
     /** A failure does not show that the run has caused it, or that an undo could help. */
     record Unknown(String why) implements Result {}
+
+    /** The open connection has ended too, so nothing can be undone. */
+    record Unreachable(String attempts) implements Result {}
   }
 
   private static final Result WORKS = new Result.Works(Optional.empty());
@@ -55,11 +64,20 @@ public final class NewLogin {
   private RunAs as = RunAs.LOGIN;
   private boolean isDue;
   private boolean isWaived;
+  private boolean mayShutDown;
   private Optional<PossibleLogin> working = Optional.empty();
 
   /** Must be called before a call changes the host. */
-  void before(ModuleCall<?, ?> call) {
+  void before(ModuleCall<?, ?> call, List<Step> steps) {
     Task task = call.instance().task();
+    // A host that is gone can no longer show why.
+    mayShutDown |=
+        task.has(ModuleTrait.TAKES_COMMAND_LINE)
+            && steps.stream()
+                .anyMatch(
+                    step ->
+                        step instanceof Step.Run(Command command)
+                            && command.words().stream().anyMatch(SHUTDOWN.asPredicate()));
     isDue |= !task.neverChanges();
     isWaived |= task.inherited().options().allowLockout();
     if (call.runAs().user().isPresent()
@@ -121,51 +139,49 @@ public final class NewLogin {
     if (attempts.once(logins).isPresent() || asks.getAsBoolean()) {
       return WORKS;
     }
-    Optional<List<String>> obstacles = obstacles(session);
-    if (obstacles.isEmpty()) {
-      return new Result.Unknown("The open connection has ended too, as in a reboot.");
-    }
-    if (obstacles.get().contains("closing")) {
-      return new Result.Unknown("The host is about to shut down.");
+    boolean wasBlocked = attempts.hasFailure(LoginRejection::isOfNetwork);
+    Optional<List<String>> open = obstacles(session);
+    List<String> obstacles = open.orElse(List.of());
+    if (obstacles.contains("closing") || (open.isEmpty() && mayShutDown)) {
+      return new Result.Unknown("The host is shutting down.");
     }
     List<PossibleLogin> moved =
-        numbers(obstacles.get(), "port ")
+        numbers(obstacles, "port ")
             .limit(MAX_PORTS)
             .map(port -> logins.getLast().onPort(Optional.of(port)))
             .toList();
     logins.addAll(0, moved);
     // Each attempt would count against a rate limit again.
-    int quiet = numbers(obstacles.get(), "quiet ").reduce(0, Math::max);
-    int pause = quiet > 0 && moved.isEmpty() ? Math.min(quiet, MAX_QUIET_SECONDS) + 1 : 1;
+    int quiet = Math.min(numbers(obstacles, "quiet ").reduce(0, Math::max), MAX_QUIET_SECONDS);
+    int pause = quiet > 0 && moved.isEmpty() ? quiet + 1 : 1;
     boolean hasWaited = quiet == 0 || moved.isEmpty();
     while (!attempts.areRejected(logins) && !attempts.hasFailure(LoginRejection::isOfClient)) {
       sessions.pause(Duration.ofSeconds(pause));
+      if (sessions.isInterrupted()) {
+        return wasBlocked && quiet == 0 && moved.isEmpty() && open.isPresent()
+            ? new Result.Lost(attempts.failures())
+            : new Result.Unknown("The run was interrupted.");
+      }
       Optional<PossibleLogin> found = attempts.once(logins);
       if (found.isPresent() || asks.getAsBoolean()) {
         working = found;
         return new Result.Works(found.filter(moved::contains).map(PossibleLogin::variables));
       }
-      if (sessions.isInterrupted() || (hasWaited && System.nanoTime() > deadline)) {
+      if (hasWaited && System.nanoTime() > deadline) {
         break;
       }
-      pause = hasWaited ? pause * 3 : Math.min(quiet, MAX_QUIET_SECONDS) + 1;
+      pause = hasWaited ? pause * 3 : quiet + 1;
       hasWaited = true;
     }
-    return verdict(attempts, sessions, session);
-  }
-
-  private static Result verdict(
-      LoginAttempts attempts, HostSessions sessions, HostSession session) {
     boolean hasPassword = session.loginKey().filter(String::isEmpty).isPresent();
-    if (sessions.isInterrupted()) {
-      return new Result.Unknown("The run was interrupted.");
-    }
     if (attempts.hasFailure(LoginRejection::isOfClient)
         || (hasPassword && attempts.hasFailure(LoginRejection::isOfCredentials))) {
       return new Result.Unknown(
           "The run may have replaced the host key or the password:\n" + attempts.failures());
     }
-    return new Result.Lost(attempts.failures());
+    return open.isPresent()
+        ? new Result.Lost(attempts.failures())
+        : new Result.Unreachable(attempts.failures());
   }
 
   /** Returns the lines of login-obstacles.sh, unless the session is lost. */

@@ -17,6 +17,7 @@ public final class Interruption {
   private static final Duration GRACE = Duration.ofSeconds(10);
 
   private final CountDownLatch requested = new CountDownLatch(1);
+  private volatile boolean isAborted;
   private final AtomicInteger requests = new AtomicInteger();
   private final Set<RemoteHost> inFlight = ConcurrentHashMap.newKeySet();
 
@@ -43,6 +44,11 @@ public final class Interruption {
     return requested.getCount() == 0;
   }
 
+  /** Returns whether the grace period is over. */
+  public boolean isAborted() {
+    return isAborted;
+  }
+
   /** Waits, but no longer than until an interruption is requested. */
   void pause(Duration time) {
     try {
@@ -61,6 +67,7 @@ public final class Interruption {
   }
 
   private void abort() {
+    isAborted = true;
     inFlight.forEach(RemoteHost::abort);
   }
 }

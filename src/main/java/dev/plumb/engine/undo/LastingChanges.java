@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.MatchResult;
@@ -26,22 +25,28 @@ import java.util.stream.Stream;
 /** The changes of a run that no undo can take back, and what only they have made. Thread-safe. */
 public final class LastingChanges {
 
-  /** A word that may be a key or a password: long, and with letters and digits. */
-  private static final Pattern TOKEN = Pattern.compile("[^\\s\"',:;]{12,}");
+  /** A word that may be a key or a password. Names and versions have dots, or few digits. */
+  private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9+/=_-]{12,}");
 
-  private static final int MIN_OUTPUT = 6;
   private static final int MAX_TOKENS = 100;
 
   private record Sent(HostName host, TaskInstance task) {}
 
   /**
-   * @param isOnce whether a guard or a condition may keep it from running again
+   * @param hasGuard whether it does not run again; with only a condition, it may
    */
-  private record Call(String description, boolean isCommand, boolean isOnce) {}
+  private record Call(String description, boolean isCommand, boolean hasGuard) {}
 
   private final Map<Sent, Call> sent = new ConcurrentHashMap<>();
   private final Map<HostName, Queue<String>> byHost = new ConcurrentHashMap<>();
-  private final Set<String> outputs = ConcurrentHashMap.newKeySet();
+  private final Map<Output, Boolean> outputs = new ConcurrentHashMap<>();
+
+  /** What a command has printed, or a word of it that may be a secret. */
+  private record Output(String text, boolean isToken) {
+    boolean isIn(String content) {
+      return isToken ? content.contains(text) : content.strip().equals(text);
+    }
+  }
 
   /** Notes a call whose steps are about to run. */
   void add(HostName host, ModuleCall<?, ?> call, String description) {
@@ -51,7 +56,7 @@ public final class LastingChanges {
         new Call(
             description,
             task.has(ModuleTrait.TAKES_COMMAND_LINE) || call.module() instanceof OpaqueModule,
-            call.hasQuestions() || !task.inherited().when().isEmpty()));
+            call.hasQuestions()));
   }
 
   /**
@@ -67,13 +72,14 @@ public final class LastingChanges {
       return;
     }
     byHost.computeIfAbsent(host, _ -> new ConcurrentLinkedQueue<>()).add(call.description());
-    if (call.isOnce() && task.task().register().isPresent()) {
+    if ((call.hasGuard() || !task.task().inherited().when().isEmpty())
+        && task.task().register().isPresent()) {
       changed.stream()
           .flatMap(result -> Stream.ofNullable(result.get("stdout")))
           .map(Value::toString)
           .flatMap(LastingChanges::tokens)
           .limit(MAX_TOKENS)
-          .forEach(outputs::add);
+          .forEach(output -> outputs.merge(output, call.hasGuard(), Boolean::logicalOr));
     }
   }
 
@@ -82,23 +88,29 @@ public final class LastingChanges {
     return sent.containsKey(new Sent(host, task));
   }
 
-  private static Stream<String> tokens(String output) {
-    String whole = output.strip();
+  private static Stream<Output> tokens(String output) {
     return Stream.concat(
-            Stream.of(whole).filter(text -> text.length() >= MIN_OUTPUT && !text.contains("\n")),
-            TOKEN
-                .matcher(output)
-                .results()
-                .map(MatchResult::group)
-                .filter(word -> word.matches(".*\\d.*") && word.matches(".*\\p{L}.*")))
-        .filter(word -> !word.startsWith("/"));
+        Stream.of(new Output(output.strip(), false)).filter(whole -> !whole.text().isEmpty()),
+        TOKEN
+            .matcher(output)
+            .results()
+            .map(MatchResult::group)
+            .filter(
+                word -> !word.startsWith("/") && word.matches("(?=.*[A-Za-z])(?=.*\\d[A-Za-z]).*"))
+            .map(word -> new Output(word, true)));
   }
 
-  /** Returns whether a step writes what a command has printed that will not run again. */
-  boolean isOnlyCopy(Step.Write write) {
-    return !outputs.isEmpty()
-        && write.content() instanceof Content.Inline(Bytes bytes)
-        && outputs.stream().anyMatch(bytes.utf8()::contains);
+  /** Returns how an undo must treat a file that gets the output of a command, if it does. */
+  Optional<String> copyOfOutput(Step.Write write) {
+    if (outputs.isEmpty() || !(write.content() instanceof Content.Inline(Bytes bytes))) {
+      return Optional.empty();
+    }
+    String content = bytes.utf8();
+    return outputs.entrySet().stream()
+        .filter(output -> output.getKey().isIn(content))
+        .map(Map.Entry::getValue)
+        .reduce(Boolean::logicalOr)
+        .map(hasGuard -> hasGuard ? UndoLog.ONLY_COPY : UndoLog.NEW_KEY);
   }
 
   /** Returns the first task of a host whose change stays. */

@@ -53,7 +53,7 @@ public record UndoLog(
   /** After {@link #WRITTEN}: the path has the output of a command that will not run again. */
   static final String ONLY_COPY = "only copy";
 
-  /** Likewise: the path has a generated key, on which a change that stays may depend. */
+  /** Likewise: the path may have a generated key, on which a change that stays may depend. */
   static final String NEW_KEY = "key";
 
   static final String BEFORE = "before";

@@ -348,6 +348,13 @@ public final class UndoRecorder {
       lasting.add(host, call, description);
       handlers.forEach(marker -> log.add(UndoLog.STILL_DUE, marker));
     }
+    if (scope.hasContainers() && scope.complete()) {
+      // A new image may have migrated its data.
+      lasting.add(
+          host,
+          call,
+          redaction.apply("what the containers of \"%s\" have stored".formatted(task.name())));
+    }
     if (scope.isEmpty()) {
       return !scope.complete() && !isExcused;
     }
@@ -374,9 +381,9 @@ public final class UndoRecorder {
     for (Step step : steps.own()) {
       if (step instanceof Step.Write write) {
         log.add(UndoLog.WRITTEN, write.content().sha256().hex());
-        if (lasting.isOnlyCopy(write)) {
-          log.add(UndoLog.WRITTEN, "", UndoLog.ONLY_COPY, write.path().value());
-        }
+        lasting
+            .copyOfOutput(write)
+            .ifPresent(kind -> log.add(UndoLog.WRITTEN, "", kind, write.path().value()));
       }
     }
     if (call.spec() instanceof GeneratesKey || (onlyWrites && applied.hasSecret(recorded))) {

@@ -24,4 +24,9 @@ public final class LoginRejection {
   public static boolean isOfClient(String summary) {
     return summary.matches("(?i).*(host key|host certificate|known ?hosts|private key).*");
   }
+
+  /** Returns whether the login has not reached sshd. */
+  public static boolean isOfNetwork(String summary) {
+    return summary.matches("Connection (refused|timed out)|No route to the host");
+  }
 }
