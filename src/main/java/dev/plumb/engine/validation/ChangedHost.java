@@ -289,8 +289,8 @@ public final class ChangedHost {
     }
     // systemd makes up an instance for a template, and reads no unit that is masked.
     if (validator.title().contains("@.")
-        || rejection.output().stream().allMatch(line -> line.endsWith(" is masked."))
-            && !rejection.output().isEmpty()) {
+        || (rejection.output().stream().allMatch(line -> line.endsWith(" is masked."))
+            && !rejection.output().isEmpty())) {
       return rejection.with(Kind.NOT_VALIDATED, "systemd does not run the unit in this form");
     }
     return withoutNewFiles(open).filter(hasIt).isPresent()
