@@ -39,6 +39,7 @@ class ArchitectureTest {
     "dev.plumb.diagnostic..",
     "dev.plumb.value..",
     "dev.plumb.shell..",
+    "dev.plumb.effect..",
     "dev.plumb.remote..",
     "dev.plumb.state..",
     "dev.plumb.change..",
@@ -73,6 +74,7 @@ class ArchitectureTest {
           row("diagnostic", "Problems as values: severity, summary, detail, place"),
           row("language.dialect", "The named differences of Ansible content", "diagnostic"),
           row("shell", "The simple commands of a command line; not published"),
+          row("effect", "What a change restarts, removes or permits; not published"),
           row("openssl", "The system's OpenSSL, for large data"),
           row(
               "value",
@@ -106,6 +108,7 @@ class ArchitectureTest {
           row(
               "module.internal",
               "What the engine asks of some built-in modules; not published",
+              "effect",
               "module",
               "change",
               "state",
@@ -127,6 +130,7 @@ class ArchitectureTest {
           row(
               "restore",
               "Things that undo and prune restore",
+              "effect",
               "module.internal",
               "module",
               "host.*",
@@ -153,6 +157,7 @@ class ArchitectureTest {
           row(
               "builtin..",
               "The built-in modules, one package for each kind of thing managed",
+              "effect",
               "restore",
               "language.dialect",
               "module.internal",
@@ -284,7 +289,12 @@ class ArchitectureTest {
               "json",
               "value",
               "diagnostic"),
-          row("engine.event", "What happened in a run, as records", "value", "diagnostic"),
+          row(
+              "engine.event",
+              "What happened in a run, as records",
+              "effect",
+              "value",
+              "diagnostic"),
           row(
               "engine.files",
               "Files of the control machine that tasks name",
@@ -512,6 +522,7 @@ class ArchitectureTest {
           row(
               "engine.task",
               "One task on its hosts: probe, plan, apply, result",
+              "effect",
               "engine.services",
               "engine.undo",
               "engine.validation",
@@ -582,6 +593,7 @@ class ArchitectureTest {
           row(
               "report",
               "Events as text, JSON, JUnit, Markdown, HTML",
+              "effect",
               "engine.event",
               "json",
               "value",

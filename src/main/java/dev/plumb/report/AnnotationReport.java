@@ -119,8 +119,12 @@ public final class AnnotationReport extends FileReport {
     return new Annotation(
         result.status(),
         result.place(),
-        result.title() + ": " + what,
-        "On " + names(group.hosts()) + "\n" + String.join("\n", Markup.details(group)));
+        result.label() + ": " + what,
+        "On "
+            + names(group.hosts())
+            + group.arrow()
+            + "\n"
+            + String.join("\n", Markup.details(group)));
   }
 
   private static String names(List<HostName> hosts) {

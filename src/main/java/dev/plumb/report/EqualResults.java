@@ -24,6 +24,11 @@ public final class EqualResults {
   /** Equal results of some hosts; one of them represents all. */
   public record Group(TaskResult result, List<HostName> hosts) {
 
+    /** Returns what follows the names of its hosts. */
+    public String arrow() {
+      return result.scope().arrow();
+    }
+
     /** Returns the problem, with a note if it names one of several hosts. */
     public Optional<Diagnostic> problem() {
       return result
@@ -84,6 +89,8 @@ public final class EqualResults {
         result.task(),
         result.place(),
         result.item(),
+        result.scope(),
+        result.effects(),
         result.status(),
         result.excuse(),
         result

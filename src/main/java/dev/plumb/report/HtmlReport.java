@@ -121,6 +121,12 @@ public final class HtmlReport extends FileReport {
         if (group.result().item().isPresent()) {
           json.writeStringField("item", group.result().item().get());
         }
+        if (!group.result().label().equals(group.result().title())) {
+          json.writeStringField("label", group.result().label());
+        }
+        if (!group.arrow().isEmpty()) {
+          json.writeStringField("delegate", group.result().target().value());
+        }
         json.writeStringField("status", status(group.result()));
         Origin origin = origin(group.result());
         if (origin != Origin.NONE) {

@@ -2,6 +2,7 @@ package dev.plumb.report;
 
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Outage;
+import dev.plumb.engine.event.ResultScope;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.value.HostName;
@@ -71,15 +72,25 @@ public final class JUnitReport extends FileReport {
           isError(result)
               ? "error"
               : isFailure(result, run.isCheck()) ? "failure" : isSkipped(result) ? "skipped" : "";
+      // CI servers follow a case by its name, so that stays as it was released.
+      String scope =
+          result.scope().equals(ResultScope.NONE) || !Markup.isNotable(result)
+              ? ""
+              : host + result.scope().arrow() + ": " + result.label() + "\n";
       if (tag.isEmpty()) {
-        xml.append("/>\n");
+        xml.append(
+            scope.isEmpty()
+                ? "/>\n"
+                : ">\n      <system-out>"
+                    + Markup.escape(scope.strip())
+                    + "</system-out>\n    </testcase>\n");
       } else {
         xml.append(
             ">\n      <%s message=\"%s\">%s</%s>\n    </testcase>\n"
                 .formatted(
                     tag,
                     Markup.escape(message(result)),
-                    Markup.escape(String.join("\n", Markup.details(result))),
+                    Markup.escape(scope + String.join("\n", Markup.details(result))),
                     tag));
       }
     }

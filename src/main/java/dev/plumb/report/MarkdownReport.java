@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -110,7 +111,7 @@ public final class MarkdownReport extends FileReport {
       page.append('\n').append(RunSummary.ofValidations(run.validations())).append('\n');
     }
     if (!ended.hosts().isEmpty()) {
-      addHosts(ended, page);
+      addHosts(run, ended, page);
     }
     List<String> entries = entries(run, ended);
     String whole = page + String.join("", entries);
@@ -154,7 +155,7 @@ public final class MarkdownReport extends FileReport {
     return number == 0 ? "" : "; " + number + " " + what;
   }
 
-  private static void addHosts(Event.RunEnded ended, StringBuilder page) {
+  private static void addHosts(RunRecord run, Event.RunEnded ended, StringBuilder page) {
     page.append("\n| host | ok | changed | unknown | skipped | failed | refused | |\n")
         .append("| --- | --- | --- | --- | --- | --- | --- | --- |\n");
     boolean many = ended.hosts().size() > MAX_HOSTS;
@@ -166,12 +167,46 @@ public final class MarkdownReport extends FileReport {
                 page.append(row(host.value(), counts));
               }
             });
+    addDelegates(run, page);
     long inSync = ended.hosts().values().stream().filter(MarkdownReport::isInSync).count();
     if (many && inSync > 0) {
       page.append("\n").append(inSync).append(" more hosts are in sync.\n");
     }
     names("Stopped because other hosts failed", ended.stopped(), page);
     names("Not attempted because other hosts failed", ended.notAttempted(), page);
+  }
+
+  /** Adds a row for each host on which other hosts' tasks act. Their own rows count them too. */
+  private static void addDelegates(RunRecord run, StringBuilder page) {
+    Map<HostName, List<TaskResult>> delegated =
+        run.results().stream()
+            .filter(result -> result.scope().delegate().isPresent())
+            .collect(Collectors.groupingBy(TaskResult::target, TreeMap::new, Collectors.toList()));
+    delegated.forEach(
+        (target, results) -> {
+          if (results.stream().anyMatch(Markup::isNotable)) {
+            page.append(
+                "| %s | %d | %d | %d | %d | %d | %d | delegated by %s |\n"
+                    .formatted(
+                        cell(target.value()),
+                        tasks(results, Status.OK),
+                        tasks(results, Status.CHANGED),
+                        tasks(results, Status.UNKNOWN),
+                        tasks(results, Status.SKIPPED),
+                        tasks(results, Status.FAILED),
+                        tasks(results, Status.REFUSED),
+                        cell(who(results.stream().map(TaskResult::host).distinct().toList()))));
+          }
+        });
+  }
+
+  /** Counts the items of a loop as one, as the other rows do. */
+  private static long tasks(List<TaskResult> results, Status status) {
+    return results.stream()
+        .filter(result -> result.status() == status && !result.ignored())
+        .map(result -> List.of(result.host(), result.place(), result.scope().includeItems()))
+        .distinct()
+        .count();
   }
 
   private static boolean isInSync(HostSummary counts) {
@@ -265,9 +300,9 @@ public final class MarkdownReport extends FileReport {
     String headline =
         "<b>%s</b> %s: %s%s"
             .formatted(
-                who(group.hosts()),
+                who(group.hosts()) + Markup.escape(group.arrow()),
                 result.ignored() ? result.excuse() : result.status(),
-                Markup.escape(result.title()).replace("\n", " "),
+                Markup.escape(result.label()).replace("\n", " "),
                 result.place().known()
                     ? " (" + Markup.escape(result.place().toString()) + ")"
                     : "");

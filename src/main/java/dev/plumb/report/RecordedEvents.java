@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.Severity;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
@@ -12,6 +13,8 @@ import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Outage;
+import dev.plumb.engine.event.ResultCause;
+import dev.plumb.engine.event.ResultScope;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
@@ -142,7 +145,58 @@ public final class RecordedEvents {
         Map.of(),
         optional("role"),
         false,
-        optional("declared"));
+        optional("declared"),
+        new ResultScope(
+            optional("delegate").map(HostName::new),
+            list("include_items").stream().map(Value::toString).toList(),
+            optional("subject")),
+        fields.containsKey("effects") ? Optional.of(effects()) : Optional.empty(),
+        cause());
+  }
+
+  private List<HostEffect> effects() {
+    return list("effects").stream()
+        .map(each -> new RecordedEvents(((Value.Entries) each).map()))
+        .flatMap(
+            each ->
+                each
+                    .constant("kind", HostEffect.Kind.values())
+                    .map(
+                        kind ->
+                            new HostEffect(kind, each.text("object"), each.optional("receiver")))
+                    .stream())
+        .toList();
+  }
+
+  private Optional<ResultCause> cause() {
+    return constant("cause_kind", ResultCause.Kind.values())
+        .or(this::causeByWords)
+        .map(
+            kind ->
+                new ResultCause(
+                    kind,
+                    optional("cause_task"),
+                    optional("cause").flatMap(_ -> optional("message"))));
+  }
+
+  /** Versions before 0.6.0 have stored only words. */
+  private Optional<ResultCause.Kind> causeByWords() {
+    return switch (text("status")) {
+      case "unknown" ->
+          Optional.of(
+              optional("cause").isPresent()
+                  ? ResultCause.Kind.EARLIER_TASK
+                  : ResultCause.Kind.OTHER);
+      case "changed" ->
+          Optional.of(ResultCause.Kind.PREREQUISITE)
+              .filter(_ -> text("message").startsWith("after "));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Returns empty for a constant of a newer version, so that the rest of the result opens. */
+  private <E> Optional<E> constant(String name, E[] all) {
+    return Stream.of(all).filter(each -> each.toString().equals(text(name))).findFirst();
   }
 
   private Optional<Diagnostic> problem(Severity severity) {

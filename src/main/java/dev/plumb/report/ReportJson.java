@@ -2,6 +2,7 @@ package dev.plumb.report;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.LastApplied;
@@ -9,7 +10,8 @@ import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Outage;
-import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.ResultCause;
+import dev.plumb.engine.event.ResultScope;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.value.Digits;
@@ -151,25 +153,45 @@ final class ReportJson {
       json.writeEndObject();
     }
     json.writeEndArray();
-    Optional<String> cause =
-        result
-            .message()
-            .filter(
-                text ->
-                    result.status() == Status.UNKNOWN && text.startsWith(TaskResult.KNOWN_AFTER));
+    Optional<String> forScripts = result.cause().flatMap(ResultCause::forScripts);
     optional(
         json,
         "message",
-        result
-            .problem()
-            .map(ReportJson::text)
-            .or(() -> cause.map(ReportJson::asReleased))
-            .or(result::message));
-    if (cause.isPresent()) {
-      json.writeStringField("cause", cause.get());
+        result.problem().map(ReportJson::text).or(() -> forScripts).or(result::message));
+    ifPresent(json, "cause", result.message().filter(_ -> forScripts.isPresent()));
+    ifPresent(json, "cause_kind", result.cause().map(ResultCause::kind));
+    ifPresent(json, "cause_task", result.cause().flatMap(ResultCause::task));
+    ifPresent(json, "declared", result.declared());
+    scope(json, result.scope());
+    if (result.effects().isPresent()) {
+      json.writeArrayFieldStart("effects");
+      for (HostEffect effect : result.effects().get()) {
+        json.writeStartObject();
+        json.writeStringField("kind", effect.kind().toString());
+        json.writeStringField("object", effect.object());
+        ifPresent(json, "receiver", effect.receiver());
+        json.writeEndObject();
+      }
+      json.writeEndArray();
     }
-    if (result.declared().isPresent()) {
-      json.writeStringField("declared", result.declared().get());
+  }
+
+  private static void scope(JsonGenerator json, ResultScope scope) throws IOException {
+    ifPresent(json, "delegate", scope.delegate());
+    ifPresent(json, "subject", scope.subject());
+    if (!scope.includeItems().isEmpty()) {
+      json.writeArrayFieldStart("include_items");
+      for (String item : scope.includeItems()) {
+        json.writeString(item);
+      }
+      json.writeEndArray();
+    }
+  }
+
+  private static void ifPresent(JsonGenerator json, String name, Optional<?> value)
+      throws IOException {
+    if (value.isPresent()) {
+      json.writeStringField(name, value.get().toString());
     }
   }
 
@@ -178,15 +200,6 @@ final class ReportJson {
     json.writeStringField("property", words.property());
     json.writeStringField("before", words.before());
     json.writeStringField("after", words.after());
-  }
-
-  /** Returns the cause of an unknown result in the form that scripts have always got. */
-  private static String asReleased(String cause) {
-    String rest = cause.substring(TaskResult.KNOWN_AFTER.length());
-    return "known after apply: "
-        + (rest.contains("\nwhich ")
-            ? "the earlier task " + rest.replaceFirst("\nwhich", "")
-            : "it depends on " + rest);
   }
 
   /** Writes the details from which {@link RecordedEvents} restores a result; most have none. */

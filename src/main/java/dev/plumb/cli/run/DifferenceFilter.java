@@ -120,6 +120,9 @@ final class DifferenceFilter implements EventSink {
         Map.of(),
         result.role(),
         result.isHandler(),
+        Optional.empty(),
+        result.scope(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -68,7 +68,8 @@ public final class PastRun {
                 .map(Event.TaskEnded::result)
                 .filter(ReviewOrder::isDisruptive)
                 .toList())) {
-      lines.add("    " + HostLabel.of(group.hosts()) + "  " + group.result().title());
+      lines.add(
+          "    " + HostLabel.of(group.hosts()) + group.arrow() + "  " + group.result().label());
     }
     if (!lines.isEmpty()) {
       lines.addFirst("These tasks would restart, stop, remove or replace something:");
@@ -116,7 +117,8 @@ public final class PastRun {
                 .filter(
                     result -> result.status() == Status.UNKNOWN && result.declared().isPresent())
                 .toList())) {
-      lines.add("    " + HostLabel.of(group.hosts()) + "  " + group.result().title());
+      lines.add(
+          "    " + HostLabel.of(group.hosts()) + group.arrow() + "  " + group.result().label());
       group.result().declared().orElseThrow().lines().forEach(line -> lines.add("        " + line));
     }
     if (!lines.isEmpty()) {

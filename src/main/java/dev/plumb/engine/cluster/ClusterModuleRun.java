@@ -5,6 +5,7 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.predict.Dependency;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -108,7 +109,7 @@ final class ClusterModuleRun<S extends Record, T> {
       fallback.ifPresent(
           daemons ->
               outcomes.replaceAll(
-                  (host, outcome) -> daemons.predicted(host, outcome, hosts.observed())));
+                  (host, outcome) -> daemons.predicted(host, outcome, context, hosts.observed())));
     }
     Map<HostName, List<Change>> changes = new TreeMap<>();
     outcomes.forEach(
@@ -139,14 +140,20 @@ final class ClusterModuleRun<S extends Record, T> {
         // A pending change may bring what the plan waits for.
         case ClusterPlan.Waiting<T>(HostName _, Step.Await _, Diagnostic timeoutReason) -> {
           return progress.checkOutcomes(
-              progress.changedNothing() ? Optional.of(timeoutReason.summary()) : Optional.empty());
+              progress.changedNothing()
+                  ? Optional.of(
+                      Outcome.unknown(timeoutReason.summary()).because(ResultCause.Kind.WAITS))
+                  : Optional.empty());
         }
         case ClusterPlan.Blocked<T>(Diagnostic reason, boolean fixable) -> {
           if (fixable && (pendingBefore || !progress.changedNothing())) {
             Map<HostName, Diagnostic> obstacles = obstacles();
             return withCauses(
                 obstacles.isEmpty()
-                    ? progress.checkOutcomes(Optional.of("known after apply: " + reason.summary()))
+                    ? progress.checkOutcomes(
+                        Optional.of(
+                            Outcome.unknownUntilApply(reason.summary())
+                                .because(ResultCause.Kind.BLOCKED)))
                     : progress.unknownBecauseOf(obstacles),
                 reason,
                 obstacles);

@@ -3,6 +3,7 @@ package dev.plumb.engine.cluster;
 import dev.plumb.change.Change;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.lookahead.Lookahead;
@@ -80,11 +81,16 @@ final class ClusterProgress<S extends Record, T> {
   /** Ends a check whose plan is blocked by hosts that earlier tasks may repair. */
   Map<HostName, Outcome> unknownBecauseOf(Map<HostName, Diagnostic> obstacles) {
     String others = "it depends on " + HostName.join(obstacles.keySet());
-    Map<HostName, Outcome> outcomes = checkOutcomes(Optional.of("known after apply: " + others));
+    Map<HostName, Outcome> outcomes =
+        checkOutcomes(
+            Optional.of(Outcome.unknownUntilApply(others).because(ResultCause.Kind.OTHER_HOST)));
     obstacles.forEach(
         (host, why) -> {
           if (!changes.containsKey(host)) {
-            outcomes.put(host, Outcome.unknown("known after apply: " + why.summary()));
+            outcomes.put(
+                host,
+                Outcome.unknown("known after apply: " + why.summary())
+                    .because(ResultCause.Kind.BLOCKED));
           }
         });
     return outcomes;
@@ -117,21 +123,17 @@ final class ClusterProgress<S extends Record, T> {
   /**
    * Ends a check.
    *
-   * @param unknown why the state of hosts without changes is unknown
+   * @param unknown the outcome of hosts without changes, if their state is unknown
    */
-  Map<HostName, Outcome> checkOutcomes(Optional<String> unknown) {
+  Map<HostName, Outcome> checkOutcomes(Optional<Outcome> unknown) {
     return outcomes(
         member -> {
           List<Change> own = changes.getOrDefault(member.name(), List.of());
           return !own.isEmpty()
               ? Outcome.of(Status.CHANGED, true).with(own)
-              : unknown
-                  .map(Outcome::unknown)
-                  .orElseGet(
-                      () ->
-                          changes.isEmpty()
-                              ? Outcome.ok(result(member))
-                              : Outcome.of(Status.OK, true));
+              : unknown.orElseGet(
+                  () ->
+                      changes.isEmpty() ? Outcome.ok(result(member)) : Outcome.of(Status.OK, true));
         });
   }
 
@@ -198,7 +200,10 @@ final class ClusterProgress<S extends Record, T> {
   Map<HostName, Outcome> unreadable(Map<HostName, String> why, boolean pendingChange) {
     String names = String.join(", ", why.keySet().stream().map(HostName::value).toList());
     if (pendingChange) {
-      return outcomes(_ -> Outcome.unknown("known after apply: could not probe " + names));
+      return outcomes(
+          _ ->
+              Outcome.unknownUntilApply("could not probe " + names)
+                  .because(ResultCause.Kind.BLOCKED));
     }
     return outcomes(
         member -> {

@@ -2,6 +2,7 @@ package dev.plumb.engine.cluster;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
@@ -169,7 +170,10 @@ public final class ClusterTaskRun {
       asked.end(index, callUnknown(asked.unknown().getFirst()));
     } else if (!asked.deferred().isEmpty()) {
       UnknownCall first = asked.deferred().getFirst();
-      asked.end(index, Outcome.unknownUntilApply("on " + first.host() + ", " + first.why()));
+      asked.end(
+          index,
+          Outcome.unknownUntilApply("on " + first.host() + ", " + first.why())
+              .because(ResultCause.Kind.OTHER_HOST));
     } else if (!asked.attempts().isEmpty()) {
       try {
         runWithRetries(asked, index);
@@ -278,7 +282,8 @@ public final class ClusterTaskRun {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) ->
           part.itemEnded(index, Outcome.skipped(why));
       case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> {
-        part.itemEnded(index, Outcome.unknownUntilApply(why));
+        part.itemEnded(
+            index, Outcome.unknownUntilApply(why).because(ResultCause.Kind.UNKNOWN_VALUE));
         asked.deferred().add(new UnknownCall(part.name(), why));
       }
       case PreparedTask.Item.Invalid(Optional<Value> _, List<Diagnostic> problems) -> {

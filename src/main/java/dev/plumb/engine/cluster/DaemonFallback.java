@@ -12,6 +12,8 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepFailure;
 import dev.plumb.engine.task.ObservedChanges;
 import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.UnknownCause;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.Observes;
@@ -337,7 +339,7 @@ final class DaemonFallback<S extends Record, T> {
    * Returns the outcome of a check on a host. The plan has seen the files as they are, not as
    * earlier tasks would leave them; and later tasks see the daemon as it is.
    */
-  Outcome predicted(HostName host, Outcome outcome, ObservedChanges observed) {
+  Outcome predicted(HostName host, Outcome outcome, TaskContext context, ObservedChanges observed) {
     if (!progress.states().containsKey(host)) {
       return outcome;
     }
@@ -354,7 +356,7 @@ final class DaemonFallback<S extends Record, T> {
                             Observes.of(module).inputs(member.call().spec()).stream())
                         .map(RemotePath::value)
                         .toList())
-                .map(earlier -> Outcome.unknownUntilApply("an earlier task " + earlier.change()))
+                .map(new UnknownCause(context, member.host())::ofInput)
                 .orElse(outcome);
     if (predicted.status() == Status.CHANGED || predicted.status() == Status.UNKNOWN) {
       Resource service = Resource.of(Resource.RUNNING_SERVICE, daemon.unit());

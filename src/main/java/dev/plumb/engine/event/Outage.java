@@ -11,11 +11,21 @@ import java.util.Locale;
  *     #LOGIN}
  * @param problem an error if it has failed the host, otherwise a warning
  * @param command starts the service again; empty for what is no service
+ * @param wasBroken whether it was down before the run too, whatever an undo has made of it
  */
 public record Outage(
-    HostName host, String service, State state, Diagnostic problem, String command) {
+    HostName host,
+    String service,
+    State state,
+    Diagnostic problem,
+    String command,
+    boolean wasBroken) {
 
   public static final String LOGIN = "the login";
+
+  public Outage(HostName host, String service, State state, Diagnostic problem, String command) {
+    this(host, service, state, problem, command, state == State.ALREADY_DOWN);
+  }
 
   /** How the run has left the service. */
   public enum State {
@@ -34,7 +44,12 @@ public record Outage(
   }
 
   public Outage in(State other) {
-    return new Outage(host, service, other, problem, command);
+    return new Outage(host, service, other, problem, command, wasBroken);
+  }
+
+  /** Returns whether the problem of a failed result is this one. */
+  public boolean isReportedBy(Diagnostic failure) {
+    return failure.summary().equals(problem.summary()) && failure.place().equals(problem.place());
   }
 
   public boolean isDown() {

@@ -2,6 +2,7 @@ package dev.plumb.engine.event;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -22,6 +23,9 @@ import java.util.Optional;
  * @param isHandler known only in the process that ran the task
  * @param declared the module and arguments of a task whose result is unknown, or of a change with
  *     diffs
+ * @param effects of a change, or those that an unknown result may have; empty if its module, or the
+ *     version of plumb that has stored it, states none
+ * @param cause of each unknown result, and of some others
  */
 public record TaskResult(
     String play,
@@ -40,13 +44,10 @@ public record TaskResult(
     Map<String, Value> result,
     Optional<String> role,
     boolean isHandler,
-    Optional<String> declared) {
-
-  /** Begins the message that names the tasks on which a predicted change relies. */
-  public static final String AFTER = "after ";
-
-  /** Begins the message of an unknown result that earlier tasks explain; they follow. */
-  public static final String KNOWN_AFTER = "known after applying ";
+    Optional<String> declared,
+    ResultScope scope,
+    Optional<List<HostEffect>> effects,
+    Optional<ResultCause> cause) {
 
   /** The result of a task outside roles and handlers. */
   public TaskResult(
@@ -81,7 +82,10 @@ public record TaskResult(
         result,
         Optional.empty(),
         false,
-        Optional.empty());
+        Optional.empty(),
+        ResultScope.NONE,
+        Optional.empty(),
+        Optional.of(ResultCause.of(ResultCause.Kind.OTHER)).filter(_ -> status == Status.UNKNOWN));
   }
 
   public TaskResult {
@@ -120,7 +124,10 @@ public record TaskResult(
         result,
         role,
         isHandler,
-        declared);
+        declared,
+        scope,
+        effects,
+        cause);
   }
 
   /** Returns whether a check found differences, and the host alone has caused all of them. */
@@ -139,7 +146,28 @@ public record TaskResult(
         .toList();
   }
 
-  /** Returns the name of the task with the item of its loop, if any. */
+  /** Returns the host on which the task acts. */
+  public HostName target() {
+    return scope.delegate().orElse(host);
+  }
+
+  public boolean hasCause(ResultCause.Kind kind) {
+    return cause.filter(each -> each.kind() == kind).isPresent();
+  }
+
+  /** Returns the {@link #title} for people, with the subject and the items of includes. */
+  public String label() {
+    return task
+        + scope
+            .subject()
+            .filter(each -> !item.equals(Optional.of(each)))
+            .map(" "::concat)
+            .orElse("")
+        + item.map(each -> " (item " + each + ")").orElse("")
+        + scope.inclusion();
+  }
+
+  /** Returns the name of the task with the item of its loop, if any. Stored keys contain it. */
   public String title() {
     return task + item.map(each -> " (item " + each + ")").orElse("");
   }

@@ -9,9 +9,6 @@ import java.util.Optional;
 /** Keeps the run of a test on disposable hosts. Thread-safe. */
 public interface Confinement {
 
-  /** Begins the message of a call that was not run; the reason follows. */
-  String NOT_RUN = "not run, because it ";
-
   /** Returns a clause that says what a call on a target would reach, if that is not disposable. */
   Optional<String> obstacle(Target target);
 

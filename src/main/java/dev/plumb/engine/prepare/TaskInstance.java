@@ -431,6 +431,11 @@ public final class TaskInstance {
     return parent == null ? Stream.empty() : Stream.concat(Stream.of(parent), parent.includes());
   }
 
+  /** Returns the innermost of them, or the include that has added this handler. */
+  public Optional<TaskInstance> includedBy() {
+    return Optional.ofNullable(parent == null ? addedBy : parent);
+  }
+
   /** Returns the items of their loops. */
   public Stream<Value> outerItems() {
     return includes()

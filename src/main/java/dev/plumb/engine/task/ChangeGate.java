@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.hook.ActionJournal;
 import dev.plumb.engine.hook.Confinement;
@@ -64,7 +65,10 @@ public record ChangeGate(
                 ? Optional.empty()
                 : session.target().flatMap(confinement.get()::obstacle);
     return obstacle.map(
-        why -> Outcome.of(Status.SKIPPED, true).withMessage(Confinement.NOT_RUN + why));
+        why ->
+            Outcome.of(Status.SKIPPED, true)
+                .withMessage("not run, because it " + why)
+                .because(ResultCause.Kind.LEFT_OUT));
   }
 
   /** Returns whether a test lets a host continue after a task has failed. */

@@ -54,6 +54,29 @@ final class DeclaredArguments {
     return redaction.apply(String.join("\n", lines));
   }
 
+  /** Returns the value of an argument, if the spec has it. */
+  static Optional<?> value(Record spec, String argument) {
+    for (RecordComponent component : RecordComponents.of(spec.getClass())) {
+      Object value = Canonical.component(spec, component);
+      Optional<?> found = Optional.empty();
+      if (component.isAnnotationPresent(Arg.class)) {
+        if (component.getName().equalsIgnoreCase(argument.replace("_", ""))) {
+          found = value instanceof Optional<?> optional ? optional : Optional.of(value);
+        }
+      } else if (value instanceof Value.Entries args) {
+        found = args.get(argument);
+      } else if (value instanceof Map<?, ?> args) {
+        found = Optional.ofNullable(args.get(argument));
+      } else if (value instanceof Record group) {
+        found = value(group, argument);
+      }
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
   private static List<String> arguments(Record spec) {
     List<String> lines = new ArrayList<>();
     for (RecordComponent component : RecordComponents.of(spec.getClass())) {
@@ -126,7 +149,7 @@ final class DeclaredArguments {
     };
   }
 
-  private static String text(Object value) {
+  static String text(Object value) {
     return switch (value) {
       case Optional<?> optional -> optional.map(DeclaredArguments::text).orElse("");
       case Set<?> set -> set.stream().map(DeclaredArguments::text).sorted().toList().toString();

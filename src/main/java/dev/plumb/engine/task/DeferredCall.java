@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.HostSession;
@@ -46,7 +47,7 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
             .anyMatch(task.context().preparer().inputs()::isPending)) {
       // It stands for whatever it defines, or its file will contain.
       task.host().addUnknownNames();
-      return Outcome.unknown(message());
+      return unknown();
     }
     if (written.neverChanges()
         && written.has(ModuleTrait.TAKES_COMMAND_LINE)
@@ -58,16 +59,17 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
             && written.include().isEmpty()
         ? Outcome.notRunInCheck()
         : task.unknown(
-            message(),
+            unknown(),
             written.has(ModuleTrait.PRINTS_MESSAGE) || written.has(ModuleTrait.SETS_VARIABLES));
   }
 
-  private String message() {
+  private Outcome unknown() {
     return task.host()
         .unknowns()
         .namedCause()
-        .map(cause -> cause + "\n" + item.reason())
-        .orElseGet(() -> Outcome.unknownUntilApply(item.reason()).message().orElseThrow());
+        .map(cause -> UnknownCause.after(cause, "\n" + item.reason()))
+        .orElseGet(
+            () -> Outcome.unknownUntilApply(item.reason()).because(ResultCause.Kind.UNKNOWN_VALUE));
   }
 
   /** Checks the included tasks too, if only the condition is unknown. */

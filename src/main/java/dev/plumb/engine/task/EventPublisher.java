@@ -5,10 +5,13 @@ import dev.plumb.change.FileText;
 import dev.plumb.change.TextDiff;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
+import dev.plumb.engine.event.ResultCause;
+import dev.plumb.engine.event.ResultScope;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
@@ -21,6 +24,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.Target;
 import dev.plumb.value.Bytes;
@@ -47,8 +51,9 @@ import java.util.stream.Collectors;
  */
 public final class EventPublisher {
 
-  private static final String HIDDEN = "(hidden by no_log)";
+  static final String HIDDEN = "(hidden by no_log)";
   private static final int MAX_LABEL_LENGTH = 80;
+  private static final int MAX_SUBJECT_LENGTH = 200;
   private static final String DIGEST = "sha256:";
 
   /** The heading of a log in an error, or a failed command that may print one. */
@@ -190,8 +195,9 @@ public final class EventPublisher {
     publish(new Event.HostBusy(host, redaction.filter(doing)));
   }
 
-  TaskEvents taskEvents(TaskInstance instance, String task, HostRun host) {
-    return new TaskEvents(instance, task, host, clock.instant());
+  TaskEvents taskEvents(
+      TaskInstance instance, String task, HostRun host, List<String> includeItems) {
+    return new TaskEvents(instance, task, host, includeItems, clock.instant());
   }
 
   /** The events of a task on a host. */
@@ -207,7 +213,20 @@ public final class EventPublisher {
 
     private Optional<ModuleCall<?, ?>> possibleCall = Optional.empty();
 
-    private TaskEvents(TaskInstance instance, String task, HostRun host, Instant began) {
+    private final List<String> includeItems;
+
+    // What is known of an item that has no call, or no certain changes.
+    private Optional<HostName> writtenDelegate = Optional.empty();
+    private Optional<String> writtenSubject = Optional.empty();
+    private List<Change> possibleChanges = List.of();
+
+    private TaskEvents(
+        TaskInstance instance,
+        String task,
+        HostRun host,
+        List<String> includeItems,
+        Instant began) {
+      this.includeItems = includeItems;
       this.instance = instance;
       this.task = task;
       this.host = host;
@@ -222,6 +241,16 @@ public final class EventPublisher {
     void mayCall(ModuleCall<?, ?> call) {
       possibleCall = Optional.of(call);
       guard.mayCall(host.name(), redaction.apply(task), call);
+    }
+
+    void mayMake(List<Change> changes) {
+      possibleChanges = changes;
+    }
+
+    /** Notes where and on what the next item acts, although it has no call. */
+    void concerns(Optional<HostName> delegate, Optional<String> subject) {
+      writtenDelegate = delegate;
+      writtenSubject = subject;
     }
 
     void hasUnknownArguments() {
@@ -253,6 +282,8 @@ public final class EventPublisher {
       guard.ended(instance.task(), result, outcome.changes(), declaration);
       declaration = Optional.of(List.of());
       possibleCall = Optional.empty();
+      mayMake(List.of());
+      concerns(Optional.empty(), Optional.empty());
       endingCall.ifPresent(
           call ->
               calls.ended(
@@ -277,14 +308,15 @@ public final class EventPublisher {
           redaction.apply(task),
           instance.task().module(),
           host.name(),
-          item.map(label -> Redaction.withoutControls(redaction.head(label, MAX_LABEL_LENGTH))),
+          item.map(this::label),
           outcome.status(),
           instance.task().location().place(),
           duration(ended),
           outcome.status() == Status.OK
               ? List.of()
               : outcome.changes().stream().map(change -> difference(change, hidden)).toList(),
-          message(outcome).map(text -> hidden ? HIDDEN : maskedMessage(text, outcome)),
+          message(outcome)
+              .map(text -> hidesMessage(outcome, hidden) ? HIDDEN : maskedMessage(text, outcome)),
           outcome.problem().map(problem -> shown(problem, hidden)),
           excuse,
           instance.task().has(ModuleTrait.PRINTS_MESSAGE),
@@ -293,7 +325,76 @@ public final class EventPublisher {
               : Map.of(),
           instance.task().location().role().map(role -> redaction.apply(role.name())),
           instance.isHandler(),
-          declared(outcome, hidden));
+          declared(outcome, hidden),
+          scope(outcome, hidden),
+          effects(outcome, hidden),
+          cause(outcome, hidden));
+    }
+
+    private String label(String text) {
+      return Redaction.withoutControls(redaction.head(text, MAX_LABEL_LENGTH));
+    }
+
+    private ResultScope scope(Outcome outcome, boolean hidden) {
+      Optional<ModuleCall<?, ?>> call = endingCall.or(() -> possibleCall);
+      boolean isHidden = hidden || call.filter(ModuleCall::noLog).isPresent();
+      // Hosts that cannot be reached share an entry, whatever the task is about.
+      boolean hasSubject =
+          !isHidden && outcome.status() != Status.UNREACHABLE && outcome.status() != Status.LOCKED;
+      return new ResultScope(
+          call.map(ModuleCall::delegate)
+              .orElse(writtenDelegate)
+              .filter(other -> !other.equals(host.name())),
+          includeItems.stream().map(item -> isHidden ? HIDDEN : label(item)).toList(),
+          hasSubject
+              ? call.map(TaskSubject::of).orElse(writtenSubject).map(this::subject)
+              : Optional.empty());
+    }
+
+    /** Paths differ at their ends, so they are cut later than items. */
+    private String subject(String text) {
+      return Redaction.withoutControls(redaction.head(text, MAX_SUBJECT_LENGTH)).replace('\n', ' ');
+    }
+
+    private Optional<List<HostEffect>> effects(Outcome outcome, boolean hidden) {
+      List<Change> changes = outcome.changes().isEmpty() ? possibleChanges : outcome.changes();
+      return endingCall
+          .or(() -> possibleCall)
+          .filter(_ -> outcome.status() == Status.CHANGED || outcome.status() == Status.UNKNOWN)
+          .flatMap(
+              call ->
+                  StatesEffects.of(
+                          call.spec(), call::footprint, changes, outcome.status() == Status.CHANGED)
+                      .map(
+                          all ->
+                              all.stream()
+                                  .map(each -> shown(each, hidden || call.noLog()))
+                                  .distinct()
+                                  .toList()));
+    }
+
+    private HostEffect shown(HostEffect effect, boolean hidden) {
+      return hidden && !effect.object().isEmpty()
+          ? new HostEffect(effect.kind(), "something " + HIDDEN, Optional.empty())
+          : new HostEffect(
+              effect.kind(), subject(effect.object()), effect.receiver().map(this::subject));
+    }
+
+    private Optional<ResultCause> cause(Outcome outcome, boolean hidden) {
+      return outcome
+          .cause()
+          .or(
+              () ->
+                  Optional.of(ResultCause.of(ResultCause.Kind.OTHER))
+                      .filter(_ -> outcome.status() == Status.UNKNOWN))
+          .map(cause -> hidden || outcome.status() != Status.UNKNOWN ? cause.withoutWords() : cause)
+          .map(cause -> cause.masked(redaction::apply, text -> maskedMessage(text, outcome)));
+    }
+
+    /** Why a test has left a task out reveals none of its arguments. */
+    private static boolean hidesMessage(Outcome outcome, boolean hidden) {
+      return hidden
+          && !outcome.cause().equals(Optional.of(ResultCause.of(ResultCause.Kind.LEFT_OUT)));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Origin;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.handler.PlayHandlers;
@@ -247,13 +248,13 @@ public final class HostTask {
    * it, a task of Ansible content that only reads is no sign of drift: the tasks that use its
    * result are unknown.
    */
-  Outcome unknown(String message, boolean onlyReads) {
+  Outcome unknown(Outcome unknown, boolean onlyReads) {
     boolean harmless =
         AnsibleRule.HARMLESS_UNKNOWN_IS_SKIPPED.appliesTo(on.task().language())
             && !on.host().hasPendingChange()
             && onlyReads
             && on.task().changedWhen().isEmpty();
-    Outcome unknown = Outcome.unknown(message);
+
     return harmless ? unknown.with(Status.SKIPPED) : unknown;
   }
 
@@ -295,7 +296,9 @@ public final class HostTask {
     try {
       evaluated = conditions.evaluate(call, retries.withAttempts(outcome));
     } catch (UnknownValueException e) {
-      evaluated = Outcome.unknownUntilApply(String.valueOf(e.getMessage()));
+      evaluated =
+          Outcome.unknownUntilApply(String.valueOf(e.getMessage()))
+              .because(ResultCause.Kind.UNKNOWN_VALUE);
     }
     if (withheld && outcome.status() == Status.CHANGED) {
       hosts.repair().addOmission(this);
@@ -335,7 +338,8 @@ public final class HostTask {
     }
     if (obstacle.isPresent() && isRepairable(found)) {
       on.context().events().warn(obstacle.get());
-      return Outcome.unknown("the drift stays: an earlier batch may not be healthy");
+      return Outcome.unknown("the drift stays: an earlier batch may not be healthy")
+          .because(ResultCause.Kind.NOT_REPAIRED);
     }
     return Outcome.skipped(NO_DRIFT);
   }
@@ -346,9 +350,14 @@ public final class HostTask {
         ? on.host()
             .unknowns()
             .whyUncertain(on.instance())
-            .map(Outcome::unknownUntilApply)
+            .map(why -> mayNotRun(why, outcome))
             .orElse(outcome)
         : outcome;
+  }
+
+  private Outcome mayNotRun(String why, Outcome found) {
+    outcomes.mayMake(found.changes());
+    return Outcome.unknownUntilApply(why).because(ResultCause.Kind.MAY_NOT_RUN);
   }
 
   /** Records that a successful call has effects on the run. */

@@ -66,10 +66,12 @@ final class LoopOutcome {
             .filter(status -> outcomes.stream().anyMatch(o -> o.status() == status))
             .findFirst()
             .orElse(Status.SKIPPED);
+    Optional<Outcome> explained =
+        outcomes.stream().filter(o -> o.message().isPresent()).findFirst();
     return new Outcome(
         worst,
         outcomes.stream().flatMap(o -> o.changes().stream()).toList(),
-        outcomes.stream().flatMap(o -> o.message().stream()).findFirst(),
+        explained.flatMap(Outcome::message),
         outcomes.stream().flatMap(o -> o.problem().stream()).findFirst(),
         Map.of(
             "skipped",
@@ -79,6 +81,7 @@ final class LoopOutcome {
                 : Value.bool(false),
             "results",
             Value.list(outcomes.stream().map(Outcome::registered).toList())),
-        outcomes.stream().anyMatch(Outcome::open));
+        outcomes.stream().anyMatch(Outcome::open),
+        explained.flatMap(Outcome::cause));
   }
 }

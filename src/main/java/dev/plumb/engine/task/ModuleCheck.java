@@ -6,9 +6,9 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Origin;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
-import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.predict.Assumptions;
 import dev.plumb.engine.predict.Dependency;
 import dev.plumb.engine.predict.Impact;
@@ -39,7 +39,6 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Checks a call of a task module: probes and plans, and predicts what an apply would do. */
 final class ModuleCheck<S extends Record, T> {
@@ -188,11 +187,14 @@ final class ModuleCheck<S extends Record, T> {
       return Optional.empty();
     }
     if (pendingHere && !isPromised && !task.isWithheld()) {
-      return Optional.of(Outcome.unknownUntilApply("an earlier task may change its output"));
+      return Optional.of(
+          Outcome.unknownUntilApply("an earlier task may change its output")
+              .because(ResultCause.Kind.EARLIER_TASK));
     }
     if (validations.outdates(onHost)) {
       return Optional.of(
-          Outcome.unknownUntilApply("an earlier task changes the files that it validates"));
+          Outcome.unknownUntilApply("an earlier task changes the files that it validates")
+              .because(ResultCause.Kind.EARLIER_TASK));
     }
     return findForQuestions(call.probe().questions()).map(this::unknownAfter);
   }
@@ -294,12 +296,7 @@ final class ModuleCheck<S extends Record, T> {
     if (outcome.status() != Status.CHANGED || certain.dependencies().isEmpty()) {
       return outcome;
     }
-    return outcome.withMessage(
-        outcome.message().map(text -> text + "\n").orElse("")
-            + certain.dependencies().stream()
-                .map(each -> causes.name(each.task()))
-                .distinct()
-                .collect(Collectors.joining(" and ", TaskResult.AFTER, "")));
+    return causes.relyingOn(certain.dependencies(), outcome);
   }
 
   /** Plans a text edit as if earlier tasks had written their texts. */
@@ -350,7 +347,9 @@ final class ModuleCheck<S extends Record, T> {
     }
     Outcome outcome = predict(plan, state, impact, onPendingContent);
     if (outcome.status() == Status.OK && mayUpgradeWithConsequences()) {
-      outcome = Outcome.unknownUntilApply("updated package lists may have newer versions");
+      outcome =
+          Outcome.unknownUntilApply("updated package lists may have newer versions")
+              .because(ResultCause.Kind.PACKAGE_LISTS);
     }
     addCommand(impact);
     if (task.context().mode().check()) {
@@ -412,7 +411,7 @@ final class ModuleCheck<S extends Record, T> {
               ? afterNewLists(state, impact, holdsNow)
               : holdsNow && !isAwaited(until)
                   ? onHost.inSync(state, List.of())
-                  : Outcome.unknown(timeoutReason.summary());
+                  : Outcome.unknown(timeoutReason.summary()).because(ResultCause.Kind.WAITS);
       case Plan.Blocked<T>(Diagnostic reason, boolean fixable) ->
           fixable
                   && (followsChange()
@@ -459,7 +458,8 @@ final class ModuleCheck<S extends Record, T> {
             .findForInSync(impact, false)
             .map(this::unknownAfter)
             .orElseGet(() -> onHost.inSync(state, List.of()))
-        : Outcome.unknownUntilApply("the host has no package lists yet");
+        : Outcome.unknownUntilApply("the host has no package lists yet")
+            .because(ResultCause.Kind.PACKAGE_LISTS);
   }
 
   /**
@@ -510,7 +510,7 @@ final class ModuleCheck<S extends Record, T> {
         task.host().unknowns().addNotRun(call.instance());
       }
       task.cannotRun(RollingRepair.Reason.NOT_RUN);
-      return Outcome.unknown("not run in a check");
+      return Outcome.unknown("not run in a check").because(ResultCause.Kind.NOT_RUN);
     }
     return withoutOutput(Outcome.skipped("not run in a check"));
   }

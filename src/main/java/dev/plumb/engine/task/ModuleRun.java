@@ -8,6 +8,7 @@ import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.Ownership;
 import dev.plumb.engine.drift.PathObserver;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
@@ -386,7 +387,10 @@ final class ModuleRun<S extends Record, T> {
       applied.forget(changes);
     }
     return isDrift
-        ? pending.map(_ -> Outcome.unknown("the drift stays until the playbook is applied"))
+        ? pending.map(
+            _ ->
+                Outcome.unknown("the drift stays until the playbook is applied")
+                    .because(ResultCause.Kind.NOT_REPAIRED))
         : Optional.of(Outcome.skipped(HostTask.NO_DRIFT));
   }
 

@@ -1,5 +1,6 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -31,7 +32,7 @@ public final class ObservedChanges {
   <S extends Record> Outcome predicted(HostTask task, ModuleCall<S, ?> call, Outcome found) {
     Outcome outcome =
         found.status() == Status.OK && call.module() instanceof Observes
-            ? whyUnknown(task, call).map(Outcome::unknownUntilApply).orElse(found)
+            ? ifOutdated(task, call).orElse(found)
             : found;
     if (outcome.status() == Status.CHANGED || outcome.status() == Status.UNKNOWN) {
       Footprint footprint =
@@ -43,24 +44,24 @@ public final class ObservedChanges {
     return outcome;
   }
 
-  private <S extends Record> Optional<String> whyUnknown(HostTask task, ModuleCall<S, ?> call) {
+  private <S extends Record> Optional<Outcome> ifOutdated(HostTask task, ModuleCall<S, ?> call) {
     Observes<S> module = Observes.of(call.module());
     for (Resource resource : module.observed(call.spec())) {
       ModuleCall<?, ?> earlier = changedBy.get(resource);
       if (earlier != null
           && (!earlier.instance().equals(call.instance()) || earlier.index() < call.index())) {
+        String name = task.context().expressions().name(earlier.instance(), task.host().vars());
         return Optional.of(
-            "the earlier task \"%s\" changes the %s"
-                .formatted(
-                    task.context().expressions().name(earlier.instance(), task.host().vars()),
-                    resource));
+            Outcome.unknownUntilApply(
+                    "the earlier task \"%s\" changes the %s".formatted(name, resource))
+                .because(ResultCause.of(ResultCause.Kind.EARLIER_TASK, name)));
       }
     }
     List<String> files = module.inputs(call.spec()).stream().map(RemotePath::value).toList();
     return task.session(call)
         .pendingChanges()
         .findForQuery(files)
-        .map(earlier -> "an earlier task " + earlier.change());
+        .map(earlier -> new UnknownCause(task.context(), task.host()).ofInput(earlier));
   }
 
   /** Passes what a cluster module changes to the predictions of its host. */

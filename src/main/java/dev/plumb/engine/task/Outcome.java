@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.StepResults;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
  * @param changes those made or, in a check, pending
  * @param result the module's result, for {@code register}
  * @param open whether the result has unknown entries, because nothing was run
+ * @param cause what the message says, as data
  */
 public record Outcome(
     Status status,
@@ -31,7 +33,8 @@ public record Outcome(
     Optional<String> message,
     Optional<Diagnostic> problem,
     Map<String, Value> result,
-    boolean open) {
+    boolean open,
+    Optional<ResultCause> cause) {
 
   public static final String INTERRUPTED = "the run was interrupted";
 
@@ -53,7 +56,8 @@ public record Outcome(
 
   /** An outcome without changes, message, problem or result. */
   public static Outcome of(Status status, boolean open) {
-    return new Outcome(status, List.of(), Optional.empty(), Optional.empty(), Map.of(), open);
+    return new Outcome(
+        status, List.of(), Optional.empty(), Optional.empty(), Map.of(), open, Optional.empty());
   }
 
   public static Outcome ok(Map<String, Value> result) {
@@ -75,16 +79,25 @@ public record Outcome(
 
   /** The outcome of a task with {@code changed_when: false} whose result only an apply shows. */
   static Outcome notRunInCheck() {
-    return of(Status.SKIPPED, true).withMessage("not run in a check; declared to change nothing");
+    return of(Status.SKIPPED, true)
+        .withMessage("not run in a check; declared to change nothing")
+        .because(ResultCause.Kind.NOT_RUN);
   }
 
+  /** Returns an unknown outcome, whose cause {@link #because} states. */
   public static Outcome unknown(String why) {
-    return of(Status.UNKNOWN, true).withMessage(why);
+    return of(Status.UNKNOWN, true).withMessage(why).because(ResultCause.Kind.OTHER);
   }
 
   public static Outcome failed(Diagnostic problem) {
     return new Outcome(
-        Status.FAILED, List.of(), Optional.empty(), Optional.of(problem), Map.of(), false);
+        Status.FAILED,
+        List.of(),
+        Optional.empty(),
+        Optional.of(problem),
+        Map.of(),
+        false,
+        Optional.empty());
   }
 
   /** The outcome of steps that did not all succeed. A lost host is unreachable. */
@@ -151,15 +164,15 @@ public record Outcome(
   }
 
   public Outcome with(Status newStatus) {
-    return new Outcome(newStatus, changes, message, problem, result, open);
+    return new Outcome(newStatus, changes, message, problem, result, open, cause);
   }
 
   public Outcome with(List<Change> made) {
-    return new Outcome(status, made, message, problem, result, open);
+    return new Outcome(status, made, message, problem, result, open, cause);
   }
 
   public Outcome with(Map<String, Value> newResult) {
-    return new Outcome(status, changes, message, problem, newResult, open);
+    return new Outcome(status, changes, message, problem, newResult, open, cause);
   }
 
   /** Adds an entry to the result. */
@@ -170,7 +183,22 @@ public record Outcome(
   }
 
   public Outcome withMessage(String newMessage) {
-    return new Outcome(status, changes, Optional.of(newMessage), problem, result, open);
+    return new Outcome(
+        status,
+        changes,
+        Optional.of(newMessage),
+        problem,
+        result,
+        open,
+        cause.map(ResultCause::withoutWords));
+  }
+
+  public Outcome because(ResultCause.Kind kind) {
+    return because(ResultCause.of(kind));
+  }
+
+  public Outcome because(ResultCause why) {
+    return new Outcome(status, changes, message, problem, result, open, Optional.of(why));
   }
 
   /** Returns the value for {@code register}: the module's result and the common keys. */

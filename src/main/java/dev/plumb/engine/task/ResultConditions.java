@@ -54,7 +54,8 @@ final class ResultConditions {
               outcome.message(),
               Optional.empty(),
               outcome.result(),
-              false)
+              false,
+              outcome.cause())
           : outcome;
     }
     return outcome.failed()

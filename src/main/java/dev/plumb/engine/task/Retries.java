@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.predict.Reasons;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -134,7 +135,10 @@ public final class Retries {
         return outcome;
       }
     } catch (UnknownValueException e) {
-      return task.unknown("known after apply: " + e.getMessage(), outcome.status() == Status.OK);
+      return task.unknown(
+          Outcome.unknownUntilApply(String.valueOf(e.getMessage()))
+              .because(ResultCause.Kind.UNKNOWN_VALUE),
+          outcome.status() == Status.OK);
     } catch (BadInputException e) {
       // A condition may name a key that only the expected result has.
       if (doubt.isEmpty()) {
@@ -142,7 +146,8 @@ public final class Retries {
       }
     }
     String problem = outcome.problem().map(Reasons::of).orElse("\"until\" does not hold now");
-    return Outcome.unknownUntilApply(Reasons.ended(problem) + " " + doubt.orElseThrow());
+    return Outcome.unknownUntilApply(Reasons.ended(problem) + " " + doubt.orElseThrow())
+        .because(ResultCause.Kind.WAITS);
   }
 
   private Outcome unmet(Outcome outcome) {

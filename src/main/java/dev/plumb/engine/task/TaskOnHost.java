@@ -32,6 +32,11 @@ public record TaskOnHost(TaskInstance instance, HostRun host, TaskContext contex
     }
   }
 
+  /** Renders a value only to show it: without a lookup or a question to the host. */
+  Optional<Value> preview(Value written, Map<String, Value> local) {
+    return context.expressions().preview(written, instance, host.vars(), local, _ -> false);
+  }
+
   /** Returns the scalars of a value, each rendered or else as written. */
   List<String> knownTexts(Value written, Map<String, Value> local) {
     List<String> texts = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.change.Change;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.ProblemKind;
@@ -11,11 +12,13 @@ import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.undo.LastingChanges;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.value.HostName;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +50,8 @@ public final class TaskOutcomes {
             .taskEvents(
                 on.instance(),
                 on.context().expressions().name(on.instance(), on.host().vars()),
-                on.host());
+                on.host(),
+                IncludeItems.of(on));
   }
 
   /** Hides the output of the task from now on, if the call has {@code no_log}. */
@@ -88,6 +92,20 @@ public final class TaskOutcomes {
       }
     }
     events.declared(item);
+    if (item instanceof PreparedTask.Item.Deferred) {
+      Map<String, Value> vars = on.instance().loopVars(items.size() - 1, item.item());
+      events.concerns(
+          on.task()
+              .inherited()
+              .options()
+              .delegateTo()
+              .flatMap(name -> on.preview(name, vars))
+              .filter(name -> !(name instanceof Value.Null))
+              .map(Value::toString)
+              .filter(HostName::isValid)
+              .map(HostName::new),
+          TaskSubject.asWritten(on, vars).filter(_ -> !hidesItem(item)));
+    }
     if (prepared.looped()) {
       hasReportedItem = true;
       events.itemEnded(
@@ -254,6 +272,11 @@ public final class TaskOutcomes {
     return items.stream().allMatch(item -> item.status() == Status.SKIPPED && !item.isUnknown())
         ? on.task().register().stream().toList()
         : on.instance().sharedVariables();
+  }
+
+  /** Notes the changes that the current item makes if an apply reaches it. */
+  void mayMake(List<Change> changes) {
+    events.mayMake(changes);
   }
 
   /** Notes the call that an item makes if its unknown condition holds. */

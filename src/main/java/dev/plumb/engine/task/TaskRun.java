@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -122,7 +123,8 @@ public final class TaskRun {
     }
     dead.addUnknown(task.host().name(), task.instance().task().location().place());
     return Optional.of(
-        Outcome.unknown("postponed, because it may depend on an earlier postponed task"));
+        Outcome.unknown("postponed, because it may depend on an earlier postponed task")
+            .because(ResultCause.Kind.POSTPONED));
   }
 
   private Outcome unlessPostponed(ModuleCall<?, ?> call, Outcome outcome) {
@@ -137,8 +139,9 @@ public final class TaskRun {
         .map(
             service ->
                 Outcome.unknown(
-                    "postponed, because %s is down. %s: %s"
-                        .formatted(service, problem.summary(), problem.detail())))
+                        "postponed, because %s is down. %s: %s"
+                            .formatted(service, problem.summary(), problem.detail()))
+                    .because(ResultCause.Kind.POSTPONED))
         .orElse(outcome);
   }
 

@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.HostHandlers;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -40,8 +41,8 @@ public final class UnknownResults {
   private final Map<TaskInstance, String> uncertain = new HashMap<>();
   private final Map<String, Set<TaskInstance>> causesOfVariables = new HashMap<>();
   private final Map<String, Set<String>> sourcesOfVariables = new HashMap<>();
-  private final Map<String, String> wordedCauses = new HashMap<>();
-  private final Map<TaskInstance, String> causesOfTasks = new HashMap<>();
+  private final Map<String, ResultCause> wordedCauses = new HashMap<>();
+  private final Map<TaskInstance, ResultCause> causesOfTasks = new HashMap<>();
   private final Set<TaskInstance> notRun = new LinkedHashSet<>();
   private final Map<TaskInstance, Set<TaskInstance>> consequences = new LinkedHashMap<>();
   private Optional<Set<TaskInstance>> lastPossibleFailure = Optional.empty();
@@ -132,19 +133,19 @@ public final class UnknownResults {
   }
 
   /** Notes what the result of a task and the variables that it has set wait for, if anything. */
-  void nameCause(TaskInstance instance, Optional<String> cause) {
+  void nameCause(TaskInstance instance, Optional<ResultCause> cause) {
     causesOfTasks.compute(instance, (_, _) -> cause.orElse(null));
     for (String name : instance.potential().namedVariables()) {
       wordedCauses.compute(name, (_, _) -> cause.orElse(null));
     }
   }
 
-  Optional<String> namedCause(TaskInstance instance) {
+  Optional<ResultCause> namedCause(TaskInstance instance) {
     return Optional.ofNullable(causesOfTasks.get(instance));
   }
 
   /** Returns why a variable that the current task has used is unknown. */
-  Optional<String> namedCause() {
+  Optional<ResultCause> namedCause() {
     return vars.used().stream()
         .sorted()
         .flatMap(name -> Stream.ofNullable(wordedCauses.get(name)))

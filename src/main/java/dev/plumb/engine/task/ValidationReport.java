@@ -103,7 +103,7 @@ final class ValidationReport {
               HostRun host = hosts.apply(source.host());
               context
                   .events()
-                  .taskEvents(source.task(), source.name(), host)
+                  .taskEvents(source.task(), source.name(), host, List.of())
                   .ended(failure.apply(verdict), Excuse.NONE, source.hidden());
               host.count(Status.FAILED, Excuse.NONE);
               failed.add(host);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -21,7 +22,7 @@ final class FoldedResults {
    */
   record Line(TaskResult result, List<HostName> hosts, String text) {}
 
-  private record Key(String cause, List<HostName> hosts) {}
+  private record Key(String cause, List<HostName> hosts, Optional<HostName> delegate) {}
 
   private final Map<Key, Map<String, List<TaskResult>>> waiting = new LinkedHashMap<>();
 
@@ -30,7 +31,9 @@ final class FoldedResults {
    */
   void add(EqualResults.Group group, String cause) {
     waiting
-        .computeIfAbsent(new Key(cause, group.hosts()), _ -> new LinkedHashMap<>())
+        .computeIfAbsent(
+            new Key(cause, group.hosts(), group.result().scope().delegate()),
+            _ -> new LinkedHashMap<>())
         .computeIfAbsent(group.result().task(), _ -> new ArrayList<>())
         .add(group.result());
   }
@@ -57,16 +60,38 @@ final class FoldedResults {
   }
 
   private static String title(List<TaskResult> ofTask) {
-    List<String> items = ofTask.stream().flatMap(each -> each.item().stream()).toList();
-    if (items.size() < 2) {
-      return ofTask.size() == 1
-          ? ofTask.getFirst().title()
-          : ofTask.getFirst().task() + " (" + ofTask.size() + " tasks)";
+    TaskResult first = ofTask.getFirst();
+    if (ofTask.size() == 1) {
+      return first.label();
     }
-    String all = String.join(", ", items);
-    return ofTask.getFirst().task()
-        + (all.length() <= MAX_ITEMS_WIDTH
-            ? " (items " + all + ")"
-            : " (" + items.size() + " items)");
+    List<String> items = ofTask.stream().flatMap(each -> each.item().stream()).toList();
+    List<String> subjects =
+        ofTask.stream().flatMap(each -> each.scope().subject().stream()).distinct().toList();
+    List<String> inclusions =
+        ofTask.stream()
+            .map(each -> String.join(" / ", each.scope().includeItems()))
+            .filter(each -> !each.isEmpty())
+            .distinct()
+            .toList();
+    String included =
+        inclusions.isEmpty()
+            ? ""
+            : " (included for " + listed(inclusions).orElse(inclusions.size() + " items") + ")";
+    if (items.size() > 1) {
+      return first.task()
+          + (subjects.size() == 1 ? " " + subjects.getFirst() : "")
+          + listed(items).map(all -> " (items " + all + ")").orElse(" (" + items.size() + " items)")
+          + included;
+    }
+    return first.task()
+        + listed(subjects)
+            .filter(_ -> subjects.size() == ofTask.size())
+            .map(" "::concat)
+            .orElse(inclusions.size() == ofTask.size() ? "" : " (" + ofTask.size() + " tasks)")
+        + included;
+  }
+
+  private static Optional<String> listed(List<String> names) {
+    return Optional.of(String.join(", ", names)).filter(all -> all.length() <= MAX_ITEMS_WIDTH);
   }
 }

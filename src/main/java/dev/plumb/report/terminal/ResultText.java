@@ -2,6 +2,7 @@ package dev.plumb.report.terminal;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Origin;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.report.AlreadyShown;
@@ -65,7 +66,8 @@ final class ResultText {
   /** Returns whether a check would only create something that was never applied. */
   static boolean wouldCreate(TaskResult result) {
     return result.status() == Status.CHANGED
-        && result.message().filter(text -> !text.startsWith(TaskResult.AFTER)).isEmpty()
+        && result.message().orElse("").lines().count()
+            <= (result.hasCause(ResultCause.Kind.PREREQUISITE) ? 1 : 0)
         && result.differences().stream().anyMatch(change -> change.before().equals("absent"))
         && result.differences().stream()
             .allMatch(

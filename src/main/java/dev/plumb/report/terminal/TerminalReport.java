@@ -177,7 +177,7 @@ public final class TerminalReport implements EventSink {
               columns(
                       line.result().status(),
                       ResultText.word(line.result(), check),
-                      HostLabel.of(line.hosts()))
+                      HostLabel.of(line.hosts()) + line.result().scope().arrow())
                   + line.text()));
     }
   }
@@ -271,8 +271,11 @@ public final class TerminalReport implements EventSink {
   private String headline(EqualResults.Group group) {
     TaskResult result = group.result();
     String more = verbose ? style.dim("  [" + result.module() + " " + result.place() + "]") : "";
-    return columns(result.status(), ResultText.word(result, check), HostLabel.of(group.hosts()))
-        + result.title()
+    return columns(
+            result.status(),
+            ResultText.word(result, check),
+            HostLabel.of(group.hosts()) + group.arrow())
+        + result.label()
         + more;
   }
 

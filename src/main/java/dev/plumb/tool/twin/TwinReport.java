@@ -49,7 +49,7 @@ public final class TwinReport {
           Diagnostic.warning(
               isNew ? MarkdownReport.UNTESTED_CHANGE : MarkdownReport.UNTESTED,
               task.place().withoutText(),
-              "\"%s\" on %s %s".formatted(task.title(), task.host(), predicate)));
+              "\"%s\" on %s %s".formatted(task.label(), task.host(), predicate)));
     }
   }
 

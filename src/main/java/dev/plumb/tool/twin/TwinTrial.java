@@ -8,6 +8,7 @@ import dev.plumb.engine.Stage;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Outage;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.hook.Confinement;
@@ -154,7 +155,7 @@ public final class TwinTrial {
     again.results().stream()
         .filter(TwinTrial::changesHost)
         .map(TwinTrial::repeated)
-        .forEach(this::judge);
+        .forEach(row -> judge(row, List.of()));
     return judge(again);
   }
 
@@ -175,7 +176,7 @@ public final class TwinTrial {
 
   /** Reports the faults of a run, and returns whether the test continues. */
   private boolean judge(Stage log) {
-    log.results().forEach(this::judge);
+    log.results().forEach(row -> judge(row, log.outages()));
     log.outages().forEach(this::judge);
     if (log.ended().interrupted()) {
       report.interrupt();
@@ -187,10 +188,9 @@ public final class TwinTrial {
     return !isCutShort && !report.isOver();
   }
 
-  private void judge(TaskResult row) {
-    String message = row.message().orElse("");
-    if (message.startsWith(Confinement.NOT_RUN)) {
-      leftOut(row, "was " + message + ".");
+  private void judge(TaskResult row, List<Outage> outages) {
+    if (row.hasCause(ResultCause.Kind.LEFT_OUT)) {
+      leftOut(row, "was " + row.message().orElseThrow() + ".");
     }
     if (row.problem().isEmpty()
         || (row.ignored() && !passedOver.contains(List.of(row.host(), row.place())))) {
@@ -204,7 +204,7 @@ public final class TwinTrial {
       report.untested(row, "fails on %s too. %s".formatted(base.name(), error), false);
     } else if (isIgnored(row.task())) {
       report.untested(row, "fails, and --ignore names it. " + error, false);
-    } else if (!problem.summary().equals("Service was already down")) {
+    } else if (outages.stream().noneMatch(each -> each.wasBroken() && each.isReportedBy(problem))) {
       report.add(row.with(Excuse.NONE));
     }
   }
@@ -212,8 +212,7 @@ public final class TwinTrial {
   private void judge(Outage outage) {
     if (base.isTested()) {
       base.faults().add(outage);
-    } else if (base.faults().has(outage)
-        || !outage.problem().summary().equals("Service went down")) {
+    } else if (base.faults().has(outage) || outage.wasBroken()) {
       report.untested(
           "%s on %s is down on %s too.".formatted(outage.service(), outage.host(), base.name()));
     } else {

@@ -1,0 +1,54 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.project.playbook.Loop;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Names the items of the looped includes around a task. */
+final class IncludeItems {
+
+  private IncludeItems() {}
+
+  /** Returns their labels, outermost first. */
+  static List<String> of(TaskOnHost on) {
+    List<String> labels = new ArrayList<>();
+    TaskInstance inner = on.instance();
+    while (!inner.outerVars().isEmpty() && inner.includedBy().isPresent()) {
+      TaskInstance include = inner.includedBy().get();
+      // Nested loops can have the same variable, so each has its value one level below.
+      Map<String, Value> vars = inner.outerVars();
+      include
+          .task()
+          .loop()
+          .flatMap(loop -> label(on, include, loop, vars))
+          .ifPresent(labels::addFirst);
+      inner = include;
+    }
+    return labels;
+  }
+
+  private static Optional<String> label(
+      TaskOnHost on, TaskInstance include, Loop loop, Map<String, Value> vars) {
+    Optional<Value> noLog = include.task().inherited().noLog();
+    if (noLog.isPresent()
+        && preview(on, include, noLog.get(), vars)
+            .filter(value -> value.toString().matches("(?i)false|no|off|0"))
+            .isEmpty()) {
+      return Optional.of(EventPublisher.HIDDEN);
+    }
+    // A label often exists to keep the item out of reports, so the item never stands in for it.
+    return loop.label()
+        .map(label -> preview(on, include, label, vars))
+        .orElseGet(() -> Optional.ofNullable(vars.get(loop.itemVar())))
+        .map(Value::toString);
+  }
+
+  private static Optional<Value> preview(
+      TaskOnHost on, TaskInstance include, Value written, Map<String, Value> vars) {
+    return on.context().expressions().preview(written, include, on.host().vars(), vars, _ -> false);
+  }
+}
