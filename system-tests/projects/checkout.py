@@ -25,6 +25,7 @@ class Project:
     playbook: str
     commit: str = "HEAD"
     directory: str = ""
+    under: str = "."
     inventory: str = "."
     groups: list[str] = field(default_factory=list)
     variables: dict[str, Any] = field(default_factory=dict)
@@ -47,8 +48,8 @@ class Project:
             archive = subprocess.run(["git", "-C", checkouts / self.slug, "archive", self.commit], capture_output=True, check=False)
             if archive.returncode:
                 raise BadList(f"{checkouts / self.slug} must be a clone of {self.name} with the commit {self.commit}: {archive.stderr.decode().strip()}")
-            target.mkdir(parents=True)
-            subprocess.run(["tar", "-x", "--no-same-permissions", "-C", target], input=archive.stdout, check=True)
+            (target / self.under).mkdir(parents=True)
+            subprocess.run(["tar", "-x", "--no-same-permissions", "-C", target / self.under], input=archive.stdout, check=True)
         used = {word for file in texts(target) for word in self._adapt(file)}
         # A misspelled name would let a task run that must not run on the lab.
         if unused := {*self.without, *self.replace} - used:

@@ -1,9 +1,11 @@
 """The stages in the life of a project, on three hosts: Ansible's, a plain twin, and one with the settings of `plumb init`."""
 
 import functools
+import json
 import re
 import subprocess
 import textwrap
+import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -15,6 +17,9 @@ import verdicts
 import yaml  # type: ignore
 from equal_hosts import FETCH_LISTS, PREPARE, SMALL  # type: ignore
 from observe import SETTLING, Host, Snapshot
+from removals import removals
+from traces import Look
+from unplanned import Audit
 from verdicts import ACCEPTED, Faults
 from workplace import Run, Workplace
 
@@ -23,6 +28,9 @@ from lab import Lab  # type: ignore
 # Each is a method of Life. A run may refuse the mistakes.
 CORRECT = ("apply", "sync", "check", "plan", "safe", "second", "edit", "drift", "exclusive", "prune", "undo", "reboot")
 MISTAKES = ("typo", "firewall")
+# These need no other stage.
+OF_PLANS = ("apply", "plan", "edit", "drift")
+FETCHING = threading.Lock()
 PLANT = Path(__file__).with_name("plant.sh").read_text()
 T = TypeVar("T")
 
@@ -46,12 +54,15 @@ class Life:
     seen: Snapshot
     before_prune: Snapshot
     before_additions: Snapshot
+    # Ansible's check of its new host.
+    first_diffs: Run
 
     def __init__(self, project: checkout.Project, source: Path, lab: Lab, program: Path, runtime: Path, lists: Path, ask_ansible: bool) -> None:
         self.project, self.lab, self.lists = project, lab, lists
         lab.reset()
-        if not lists.exists():
-            lists.write_bytes(subprocess.run(lab.ssh_command("node0", FETCH_LISTS), capture_output=True, check=True).stdout)
+        with FETCHING:
+            if not lists.exists():
+                lists.write_bytes(subprocess.run(lab.ssh_command("node0", FETCH_LISTS), capture_output=True, check=True).stdout)
         user = project.variables.get("ansible_user", "deploy")
         self.peer, self.plain, self.planned, self.protected = (
             Workplace(project, source, name, Host(lab, host, user), program, runtime)
@@ -61,6 +72,7 @@ class Life:
         self.has_ansible = ask_ansible and self.peer.is_ansible
         self.host = self.protected.host
         self.managed: list[str] = []
+        self.has_edited_peer = False
         self.additions: list[str] = []
 
     def runs(self) -> list[Run]:
@@ -68,7 +80,7 @@ class Life:
 
     def apply(self) -> Faults:
         together(*(functools.partial(self._prepare, place.host) for place in (self.plain, self.planned, *[self.peer] * self.has_ansible)))
-        ours, *theirs = together(lambda: self.plain.apply("first"), *[lambda: self.peer.ansible("first", self.peer.host)] * self.has_ansible)
+        ours, *theirs = together(lambda: self.plain.apply("first"), *[self._ansible_first] * self.has_ansible)
         if theirs and theirs[0].status:
             raise Blocked(f"the project does not work on the lab: {theirs[0]}")
         if ours.status:
@@ -78,7 +90,7 @@ class Life:
             time.sleep(SETTLING)
             expected, found = together(self.peer.host.state, self.plain.host.state)
             yield from self._differences(expected, found)
-        self.twin = self.plain.host.snapshot()
+        self.twin, self.seen = together(self.plain.host.snapshot, self.host.snapshot)
         if self.twin.login_error:
             raise Blocked(f"the plain apply ends the login: {self.twin.login_error}")
 
@@ -98,7 +110,7 @@ class Life:
             raise NotApplicable(f"Ansible cannot check the project: {theirs}")
 
     def check(self) -> Faults:
-        before = self.host.snapshot()
+        before = self.seen
         run = self.planned.check("check")
         self.seen = self.host.snapshot()
         if run.status != 2:
@@ -107,7 +119,11 @@ class Life:
         yield from self._differences(before.state, self.seen.state)
 
     def plan(self) -> Faults:
-        yield from self._judge(self.planned.apply_plan("first"))
+        plan, run, unplanned = self._apply_plan(self.planned, "first")
+        yield from self._judge(run)
+        yield from unplanned
+        if self.has_ansible and plan.status in ACCEPTED:
+            yield from verdicts.other_lines(self.first_diffs, plan, self.project.varies)
 
     def safe(self) -> Faults:
         self.planned.stop_warm()
@@ -128,19 +144,25 @@ class Life:
             checkout.edit(place.top)
             place.commit()
         before, since = self.twin, time.time()
-        run, *theirs = together(lambda: self._beside_twin("edit", lambda: self.protected.apply_plan("edit"))[1],
-                                *[lambda: self.peer.ansible("edit", self.peer.host)] * self.has_ansible)
+        with ThreadPoolExecutor() as pool:
+            ansible = pool.submit(lambda: [self._ansible_diffs("edit"), self.peer.ansible("edit", self.peer.host)] if self.has_ansible else [])
+            _, (plan, run, unplanned) = self._beside_twin("edit", lambda: self._apply_plan(self.protected, "edit"))
+        theirs = ansible.result()
         changed = [line for line in sorted(self.twin.state - before.state) if not verdicts.is_noise(line, self.project.varies)]
         files = ["/" + found[1] for line in changed if (found := re.match("content (.*): ", line))]
         # The others are derived from an edited file, and no task manages them.
         self.managed = [file for file in files if re.search(r"\A\n|\n\n\Z", self.plain.host.run('cat "$1"', file))]
         yield from self._judge(run)
+        yield from unplanned
         restarted = self.plain.host.restarted(since)
         if not run.status:
             yield from verdicts.other_restarts(restarted, self.host.restarted(since), "the plan")
         if theirs:
-            if theirs[0].status:
-                raise NotApplicable(f"Ansible fails on the edit: {theirs[0]}")
+            if plan.status in ACCEPTED:
+                yield from verdicts.other_lines(theirs[0], plan, self.project.varies)
+            if theirs[1].status:
+                raise NotApplicable(f"Ansible fails on the edit: {theirs[1]}")
+            self.has_edited_peer = True
             yield from verdicts.other_restarts(self.peer.host.restarted(since), restarted, "unlike Ansible, the plain apply")
         if not restarted or not self.managed:
             raise NotApplicable("the edit changes no file or restarts nothing")
@@ -150,14 +172,16 @@ class Life:
         if not self.managed:
             raise NotApplicable("the edit has shown no file that a task manages")
         before = self.twin
-        for host in (self.plain.host, self.host):
+        for host in (self.plain.host, self.host, *[self.peer.host] * self.has_edited_peer):
             host.run('for file; do echo >>"$file"; done', *self.managed)
-        check = self.protected.check("drift-check")
+        check, *theirs = together(lambda: self.protected.check("drift-check", "--diff"), *[lambda: self._ansible_diffs("drift")] * self.has_edited_peer)
         results = {task["status"] for task in check.report.get("tasks", [])}
         if check.status not in ACCEPTED:
             yield "fails", str(check)
         elif not results & {"changed", "unknown"}:
             yield "missed", f"{check.label} shows no change of {self.managed}"
+        if theirs and check.status in ACCEPTED:
+            yield from verdicts.other_lines(theirs[0], check, self.project.varies)
         yield from self._judge(self._beside_twin("repair", lambda: self.protected.apply("repair", "--safe"))[1])
         yield from (("missed", f"the repair leaves {file}") for file in self.managed if self.twin.digests.get(file) != before.digests.get(file))
         if "unknown" in results and "changed" not in results:
@@ -244,12 +268,34 @@ class Life:
         host.run(f"{SMALL} && {PREPARE}", stdin=self.lists)
         host.run(f"set -e\n{self.project.prepare}")
 
-    def _beside_twin(self, label: str, protected: Callable[[], Run]) -> list[Run]:
-        runs = together(lambda: self.plain.apply(label), protected)
-        if runs[0].status:
-            raise Blocked(f"the twin has no result: {runs[0]}")
+    def _ansible_diffs(self, label: str) -> Run:
+        """A check that fails half way still has the diffs before that task."""
+        return self.peer.ansible(f"{label}-diffs", self.peer.host, "--check", "--diff")
+
+    def _ansible_first(self) -> Run:
+        self.first_diffs = self._ansible_diffs("first")
+        return self.peer.ansible("first", self.peer.host)
+
+    def _apply_plan(self, place: Workplace, label: str) -> tuple[Run, Run, list[tuple[str, str]]]:
+        """Returns the plan, its apply, and the changes of the host that the plan does not account for."""
+        before = Look(self.host)
+        with removals(self.host.root, before.directories) as removed:
+            plan, run = place.apply_plan(label)
+        events = [json.loads(line) for line in run.jsonl.split("\n") if line]
+        # No plan has the restarts of an undo.
+        if run is plan or any(event.get("undone") for event in events):
+            return plan, run, []
+        after = Look(self.host, before.time)
+        return plan, run, list(Audit(plan.report["tasks"], events, after).unplanned(after.changes_since(before, removed)))
+
+    def _beside_twin(self, label: str, protected: Callable[[], T]) -> tuple[Run, T]:
+        with ThreadPoolExecutor() as pool:
+            other = pool.submit(protected)
+            plain = self.plain.apply(label)
+        if plain.status:
+            raise Blocked(f"the twin has no result: {plain}")
         self.twin = self.plain.host.snapshot()
-        return runs
+        return plain, other.result()
 
     def _judge(self, run: Run) -> Faults:
         before, self.seen = self.seen, self.host.snapshot()

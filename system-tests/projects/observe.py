@@ -18,6 +18,16 @@ PATIENCE = 600
 SETTLING = 5
 
 
+def anonymous(text: str) -> str:
+    """Replaces the names and addresses in which the hosts of a lab differ."""
+    return re.sub(r"node[012]|192\.168\.\d+\.(108|109|110|255)\b", "NODE", text)
+
+
+def is_service(unit: str) -> bool:
+    """Those of a login end with it."""
+    return unit.endswith(".service") and not unit.startswith("user")
+
+
 @dataclass(frozen=True)
 class Snapshot:
     login_error: str
@@ -41,6 +51,10 @@ class Host:
             raise LabError(f"a script on {self.name} ended with status {ended.returncode}: {ended.stderr[-500:]}")
         return ended.stdout
 
+    @property
+    def root(self) -> Path:
+        return Path(f"/proc/{self._init()}/root")
+
     def forget_logins(self) -> None:
         """The suite logs in more often than a person. Only the logins of one command count against `ufw limit`."""
         self.run('for list in /proc/net/xt_recent/*; do [ ! -e "$list" ] || echo / >"$list"; done')
@@ -61,7 +75,7 @@ class Host:
     def restarted(self, since: float) -> set[str]:
         """Returns the services that systemd has stopped, restarted or reloaded since then."""
         units = self.run(f"journalctl -q --since @{since:.3f} _PID=1 JOB_TYPE={{stop,restart,reload}} -o cat --output-fields=UNIT")
-        return {unit for unit in units.split() if unit.endswith(".service") and not unit.startswith("user")}
+        return set(filter(is_service, units.split()))
 
     def reboot(self) -> None:
         before, deadline = self._init(), time.monotonic() + PATIENCE
@@ -89,4 +103,4 @@ class Host:
 
     @staticmethod
     def _lines(text: str) -> set[str]:
-        return set(re.sub(r"node[012]|192\.168\.\d+\.(108|109|110|255)\b", "NODE", text).splitlines())
+        return set(anonymous(text).splitlines())

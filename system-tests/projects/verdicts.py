@@ -3,12 +3,13 @@
 import re
 from collections.abc import Iterator
 
+import diffs  # type: ignore
 from equal_hosts import EXPECTED  # type: ignore
-from observe import Snapshot
+from observe import Snapshot, anonymous
 from workplace import Run
 
 Faults = Iterator[tuple[str, str]]
-KINDS = ("harm", "fails", "differs", "restart", "sync", "missed", "taken", "outage", "break")
+KINDS = ("harm", "fails", "differs", "restart", "sync", "missed", "taken", "outage", "unplanned", "lines", "break")
 ACCEPTED, TASK_FAILED = (0, 2), 3
 
 # Lines of a state that differ between any two hosts.
@@ -57,6 +58,13 @@ def failure(run: Run, twin: Snapshot) -> Faults:
 def other_restarts(expected: set[str], found: set[str], who: str) -> Faults:
     if expected != found:
         yield "restart", f"{who} restarts {sorted(found)} instead of {sorted(expected)}"
+
+
+def other_lines(ansible: Run, plumb: Run, varies: list[str]) -> Faults:
+    """Compares the diffs of two checks of equal hosts. A file that varies needs lines, but not the same."""
+    for each in diffs.compare(diffs.of_ansible(anonymous(ansible.output)), diffs.of_plumb(anonymous(plumb.jsonl))):
+        if not (each.plumb and is_noise(f"content {each.plumb.path[1:]}: ", varies)):
+            yield "lines", str(each)
 
 
 def breaks(refused: list[Run], released: list[Run]) -> Faults:

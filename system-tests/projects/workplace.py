@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import tempfile
@@ -26,6 +27,7 @@ class Run:
     output: str
     unsettled: set[str]
     report: dict[str, Any]
+    jsonl: str = ""
 
     def __str__(self) -> str:
         error = re.search(r"(?m)^(Error:|\[ERROR\]|fatal:).*", self.output)
@@ -84,19 +86,25 @@ class Workplace:
     def check(self, label: str, *options: str) -> Run:
         return self.plumb(label, "check", self.project.playbook, *options)
 
-    def apply_plan(self, label: str) -> Run:
+    def apply_plan(self, label: str) -> tuple[Run, Run]:
+        """Returns the plan as `plan show` reports it, and its apply. A command that fails stands for both."""
         file = str(self.top.with_name(f"{label}.plan"))
         plan = self.plumb(f"{label}-plan", "plan", self.project.playbook, "-o", file)
-        return self.plumb(f"{label}-apply", "apply", "--plan", file, "--allow-unknown") if plan.status in (0, 2) else plan
+        shown = self.plumb(f"{label}-show", "plan", "show", file) if plan.status in (0, 2) else plan
+        if shown.status not in (0, 2):
+            return shown, shown
+        # Release 0.5 prints no command.
+        advice = re.search(r"(?m)^To apply it:\n +plumb (.*)", plan.output)
+        return shown, self.plumb(f"{label}-apply", *(shlex.split(advice[1]) if advice else ["apply", "--plan", file, "--allow-unknown"]))
 
     def plumb(self, label: str, *words: str, within: Path | None = None) -> Run:
         label = f"{self.top.name}-{label}"
-        file = self.top.with_name(f"{label}.json")
+        file, events = self.top.with_name(f"{label}.json"), self.top.with_name(f"{label}.jsonl")
         self.host.forget_logins()
-        status, output = self._run(label, [str(self.program), *words, f"--report=json={file}"], within or self.top)
+        status, output = self._run(label, [str(self.program), *words, f"--report=json={file}", f"--report=jsonl={events}"], within or self.top)
         report = json.loads(file.read_text() or "{}") if file.exists() else {}
         unsettled = {task["task"] for task in report.get("tasks", []) if task["status"] in ("changed", "failed", "refused")}
-        self.runs.append(Run(label, status, output, unsettled, report))
+        self.runs.append(Run(label, status, output, unsettled, report, events.read_text() if events.exists() else ""))
         return self.runs[-1]
 
     def ansible(self, label: str, host: Host, *options: str) -> Run:
