@@ -54,8 +54,9 @@ class Life:
     seen: Snapshot
     before_prune: Snapshot
     before_additions: Snapshot
-    # Ansible's check of its new host.
+    # Ansible's check of its new host, and its apply.
     first_diffs: Run
+    first_apply: Run
 
     def __init__(self, project: checkout.Project, source: Path, lab: Lab, program: Path, runtime: Path, lists: Path, ask_ansible: bool) -> None:
         self.project, self.lab, self.lists = project, lab, lists
@@ -123,7 +124,7 @@ class Life:
         yield from self._judge(run)
         yield from unplanned
         if self.has_ansible and plan.status in ACCEPTED:
-            yield from verdicts.other_lines(self.first_diffs, plan, self.project.varies)
+            yield from verdicts.other_lines(self.first_diffs, plan, self.project.varies, self.first_apply)
 
     def safe(self) -> Faults:
         self.planned.stop_warm()
@@ -274,7 +275,8 @@ class Life:
 
     def _ansible_first(self) -> Run:
         self.first_diffs = self._ansible_diffs("first")
-        return self.peer.ansible("first", self.peer.host)
+        self.first_apply = self.peer.ansible("first", self.peer.host, "--diff")
+        return self.first_apply
 
     def _apply_plan(self, place: Workplace, label: str) -> tuple[Run, Run, list[tuple[str, str]]]:
         """Returns the plan, its apply, and the changes of the host that the plan does not account for."""

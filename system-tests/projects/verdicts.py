@@ -60,9 +60,14 @@ def other_restarts(expected: set[str], found: set[str], who: str) -> Faults:
         yield "restart", f"{who} restarts {sorted(found)} instead of {sorted(expected)}"
 
 
-def other_lines(ansible: Run, plumb: Run, varies: list[str]) -> Faults:
+def other_lines(ansible: Run, plumb: Run, varies: list[str], applied: Run | None = None) -> Faults:
     """Compares the diffs of two checks of equal hosts. A file that varies needs lines, but not the same."""
-    for each in diffs.compare(diffs.of_ansible(anonymous(ansible.output)), diffs.of_plumb(anonymous(plumb.jsonl))):
+    theirs = diffs.of_ansible(anonymous(ansible.output))
+    if applied:
+        # Ansible's check does not know the files that packages will bring, so only what its apply bears out counts.
+        made = diffs.of_ansible(anonymous(applied.output))
+        theirs = [diff for diff in theirs if any(diff.task == other.task and diffs.have_same_lines(diff, other) for other in made)]
+    for each in diffs.compare(theirs, diffs.of_plumb(anonymous(plumb.jsonl))):
         if not (each.plumb and is_noise(f"content {each.plumb.path[1:]}: ", varies)):
             yield "lines", str(each)
 
