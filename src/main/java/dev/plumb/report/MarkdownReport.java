@@ -70,6 +70,7 @@ public final class MarkdownReport extends FileReport {
     CHANGE_NOT_TESTED,
     NOT_TESTED,
     RESTARTS_AND_REMOVALS,
+    NEW_ACCESS,
     CHANGES,
     LEFTOVERS,
     UNKNOWN_UNTIL_APPLIED;
@@ -90,10 +91,10 @@ public final class MarkdownReport extends FileReport {
       if (result.status() == Status.UNKNOWN) {
         return UNKNOWN_UNTIL_APPLIED;
       }
-      return ReviewOrder.isDisruptive(result)
-              || result.differences().stream().anyMatch(change -> change.after().equals("reloaded"))
-          ? RESTARTS_AND_REMOVALS
-          : CHANGES;
+      if (ReviewOrder.isDisruptive(result)) {
+        return RESTARTS_AND_REMOVALS;
+      }
+      return ReviewOrder.givesAccess(result) ? NEW_ACCESS : CHANGES;
     }
   }
 
@@ -107,6 +108,9 @@ public final class MarkdownReport extends FileReport {
       about.add("run " + run.started().id());
     }
     page.append(String.join(", ", about)).append('\n');
+    if (run.isCheck()) {
+      addEffects(run, page);
+    }
     if (!run.validations().isEmpty()) {
       page.append('\n').append(RunSummary.ofValidations(run.validations())).append('\n');
     }
@@ -117,6 +121,18 @@ public final class MarkdownReport extends FileReport {
     String whole = page + String.join("", entries);
     String text = whole.length() <= limit ? whole : truncated(page, entries, whole);
     out.write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Within HTML, no text is Markdown. */
+  private static void addEffects(RunRecord run, StringBuilder page) {
+    List<String> effects = EffectSummary.of(run.results());
+    if (!effects.isEmpty()) {
+      page.append("\n<p><b>").append(EffectSummary.HEADING).append("</b></p>\n<ul>\n");
+      effects.forEach(
+          line ->
+              page.append("<li>").append(Markup.escape(line).replace('\n', ' ')).append("</li>\n"));
+      page.append("</ul>\n");
+    }
   }
 
   private static String verdict(RunRecord run, Event.RunEnded ended) {

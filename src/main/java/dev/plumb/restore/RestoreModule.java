@@ -2,11 +2,14 @@ package dev.plumb.restore;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.SharesState;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
@@ -22,7 +25,37 @@ public record RestoreModule(ModuleRegistry modules)
   /**
    * @param secret whether the thing may hold a secret
    */
-  public record Spec(Restoration item, boolean secret) {}
+  public record Spec(Restoration item, boolean secret) implements StatesEffects {
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      if (!effects.areKnown()) {
+        return;
+      }
+      boolean stops = effects.sets("running", "no");
+      effects.addIf(stops, HostEffect.Kind.STOP, item.describe());
+      effects.addIf(effects.sets("enabled", "no"), HostEffect.Kind.DISABLE, item.describe());
+      effects.addIf(
+          effects.has(change -> change.described().after().equals("restarted")),
+          HostEffect.Kind.RESTART,
+          item.describe());
+      effects.removesIf(
+          effects.has(change -> change.after().equals("absent"))
+              || effects.sets("member", "no")
+              || (item instanceof Restoration.OfThing(_, Thing desired)
+                  && desired.isAbsent()
+                  && !stops
+                  && !effects.has("enabled")),
+          item.describe());
+      effects.addIf(
+          item instanceof Restoration.OfThing(Thing left, Thing desired)
+              && left.isAbsent()
+              && !desired.isAbsent()
+              && desired.grantsAccess(),
+          HostEffect.Kind.GRANT,
+          item.describe());
+    }
+  }
 
   @Override
   public ModuleInfo<Spec> info() {

@@ -3,8 +3,12 @@ package dev.plumb.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.InProcess;
+import dev.plumb.effect.HostEffect;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.TaskResult;
 import dev.plumb.json.JsonReader;
 import dev.plumb.lab.LabHosts.Ran;
+import dev.plumb.report.RecordedEvents;
 import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -89,6 +93,7 @@ class PlansApplyLabTest {
 
     Ran planning = onPlaybook(given, "plan", "node0", "-o", plan).endedWith(2);
     Map<String, String> planned = statuses();
+    Map<String, List<HostEffect>> foreseen = effects();
     if (given.has("between")) {
       onTwins(given.text("between"));
     }
@@ -103,6 +108,26 @@ class PlansApplyLabTest {
                     given.has("unknown_arguments") ? "--allow-unknown" : "--allow-declared"));
     assertThat(applying.status()).as("%s%n%s", planning.out(), applying.out()).isZero();
     Map<String, String> applied = statuses();
+    Map<String, List<HostEffect>> made = effects();
+    assertThat(
+            made.values().stream()
+                .flatMap(List::stream)
+                .map(each -> each.describe(true))
+                .distinct())
+        .as("the effects of %s", given)
+        .containsExactlyInAnyOrderElementsOf(given.effects());
+    made.forEach(
+        (task, effects) -> {
+          List<HostEffect> inPlan = foreseen.getOrDefault(task, List.of());
+          if ("changed".equals(planned.get(task))) {
+            assertThat(inPlan).as(planning.out()).isEqualTo(effects);
+          } else {
+            // The plan of an unknown task may not know the names.
+            assertThat(inPlan.stream().map(HostEffect::kind))
+                .as(planning.out())
+                .containsAll(effects.stream().map(HostEffect::kind).toList());
+          }
+        });
     Ran plain = onPlaybook(given, "apply", "node1").endedWith(0);
     Map<String, String> ofTwin = statuses();
 
@@ -160,6 +185,7 @@ class PlansApplyLabTest {
   private Ran plumb(List<String> arguments) {
     List<String> words = new ArrayList<>(arguments);
     words.addAll(List.of("--report", "json=" + directory.resolve("report.json")));
+    words.addAll(List.of("--report", "jsonl=" + directory.resolve("report.jsonl")));
     String launcher = System.getProperty("plumb.launcher", "");
     if (!launcher.isEmpty()) {
       words.addFirst(launcher);
@@ -184,5 +210,18 @@ class PlansApplyLabTest {
           Objects.toString(fields.get("status")).replace("skipped", "ok"));
     }
     return statuses;
+  }
+
+  /** Returns the effects of each task of the last run. */
+  private Map<String, List<HostEffect>> effects() throws IOException {
+    Map<String, List<HostEffect>> effects = new LinkedHashMap<>();
+    for (Event event : RecordedEvents.read(Files.readAllLines(directory.resolve("report.jsonl")))) {
+      if (event instanceof Event.TaskEnded(TaskResult result, _)) {
+        effects
+            .computeIfAbsent(result.task(), _ -> new ArrayList<>())
+            .addAll(result.effects().orElse(List.of()));
+      }
+    }
+    return effects;
   }
 }

@@ -36,6 +36,11 @@ record SavedPlanCase(Map<String, Object> keys) {
     return Objects.toString(keys.get(key), "");
   }
 
+  List<String> effects() {
+    return ((List<?>) keys.getOrDefault("effects", List.of()))
+        .stream().map(Object::toString).toList();
+  }
+
   /** Returns the modules whose input changes. */
   List<String> modules() {
     return tasks("tasks").stream().map(task -> task.keySet().iterator().next()).distinct().toList();

@@ -48,4 +48,11 @@ class SavedPlanCasesTest {
                 .flatMap(names -> Stream.of(names.strip().split("\\s+")))
                 .toList());
   }
+
+  @Test
+  void statesTheEffectsOfEachCase() throws IOException {
+    assertThat(SavedPlanCase.all())
+        .as("cases without the key \"effects\"")
+        .allMatch(each -> each.has("effects"));
+  }
 }

@@ -17,6 +17,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.NeedsPrograms;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -74,7 +76,7 @@ public final class ArchiveModule
       Permissions access,
       WriteOptions write,
       FileLabels labels)
-      implements LabelledModule.Labelled {
+      implements LabelledModule.Labelled, StatesEffects {
 
     Spec {
       if (remove && !exclusionPatterns.isEmpty()) {
@@ -123,6 +125,13 @@ public final class ArchiveModule
 
     private static String lines(List<RemotePath> paths) {
       return paths.stream().map(RemotePath::value).collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      for (RemotePath packed : path) {
+        effects.removesIf(remove, packed);
+      }
     }
   }
 

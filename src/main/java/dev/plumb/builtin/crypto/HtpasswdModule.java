@@ -21,6 +21,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.NeedsPrograms;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -74,7 +76,7 @@ public final class HtpasswdModule
       Permissions access,
       WriteOptions write,
       FileLabels labels)
-      implements LabelledModule.Labelled {
+      implements LabelledModule.Labelled, StatesEffects {
 
     Spec {
       if (!name.matches("[^:\\v]+")) {
@@ -96,6 +98,15 @@ public final class HtpasswdModule
     /** The input of both scripts: other users can see arguments. */
     Bytes input() {
       return Bytes.utf8(password.map(Secret::reveal).orElse("") + "\n");
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(
+          state == Presence.ABSENT && effects.has("user " + name), name + " from " + path);
+      if (state == Presence.PRESENT && effects.has("user " + name)) {
+        effects.gives(name, "a password in " + path);
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package dev.plumb.builtin.crypto;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileErrors;
@@ -20,6 +21,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.GeneratesKey;
 import dev.plumb.module.internal.NeedsPrograms;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -81,7 +84,7 @@ public final class OpensshKeypairModule
               example = "opensshbin")
           Optional<String> backend,
       @Canonical.Added @Canonical.Omitted Language language)
-      implements GeneratesKey {
+      implements GeneratesKey, StatesEffects {
 
     boolean setsPublicMode() {
       return access.mode().isPresent() && AnsibleRule.MODE_OF_PUBLIC_KEY.appliesTo(language);
@@ -94,6 +97,22 @@ public final class OpensshKeypairModule
     Spec {
       // Such a key has one size, whatever ssh-keygen is given.
       size = type == KeyType.ED25519 ? Optional.empty() : size;
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the key " + path);
+      effects.addIf(
+          state == Presence.PRESENT
+              && (force
+                  || effects
+                      .found(Found.class)
+                      .filter(now -> now.file() instanceof FileEntry.Present)
+                      .isPresent())
+              && effects.has(
+                  change -> change.property().equals("key") && !change.before().equals("absent")),
+          HostEffect.Kind.REPLACE,
+          "the key " + path);
     }
   }
 

@@ -10,6 +10,8 @@ import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
@@ -114,7 +116,7 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
       Permissions access,
       WriteOptions write,
       FileLabels labels)
-      implements LabelledModule.Labelled {
+      implements LabelledModule.Labelled, StatesEffects {
 
     Spec {
       if (state == Presence.PRESENT && privatekeyPath.isEmpty()) {
@@ -184,6 +186,11 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
       config.extension("basicConstraints", basicConstraintsCritical, basicConstraints);
       references.addTo(config);
       return config.forRequest();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, path);
     }
   }
 

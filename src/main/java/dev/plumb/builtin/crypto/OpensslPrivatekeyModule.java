@@ -4,6 +4,7 @@ import dev.plumb.builtin.crypto.x509.PublicKeyInfo;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
@@ -24,6 +25,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.GeneratesKey;
 import dev.plumb.module.internal.NeedsPrograms;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -119,7 +122,7 @@ public final class OpensslPrivatekeyModule
       Permissions access,
       WriteOptions write,
       FileLabels labels)
-      implements LabelledModule.Labelled, GeneratesKey {
+      implements LabelledModule.Labelled, GeneratesKey, StatesEffects {
 
     Spec {
       if ((type == KeyType.ECC) != curve.isPresent()) {
@@ -171,6 +174,22 @@ public final class OpensslPrivatekeyModule
 
     Bytes input() {
       return Bytes.utf8(passphrase.map(Secret::reveal).orElse("") + "\n");
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the key " + path);
+      effects.addIf(
+          state == Presence.PRESENT
+              && (force
+                  || effects
+                      .found(Found.class)
+                      .filter(now -> now.file() instanceof FileEntry.Present)
+                      .isPresent())
+              && effects.has(
+                  change -> change.property().equals("key") && !change.before().equals("absent")),
+          HostEffect.Kind.REPLACE,
+          "the key " + path);
     }
   }
 

@@ -2,6 +2,8 @@ package dev.plumb.builtin.crypto;
 
 import dev.plumb.builtin.crypto.x509.CertificateFields;
 import dev.plumb.builtin.crypto.x509.CertificateTime;
+import dev.plumb.effect.HostEffect;
+import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -10,6 +12,8 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
@@ -117,7 +121,7 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
       Permissions access,
       WriteOptions write,
       FileLabels labels)
-      implements LabelledModule.Labelled {
+      implements LabelledModule.Labelled, StatesEffects {
 
     Spec {
       if (state == Presence.PRESENT
@@ -206,6 +210,23 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
           }
           + "authorityKeyIdentifier = "
           + (!ofAuthority ? "none" : own == KeyIdentifier.ALWAYS_CREATE ? "keyid:always" : "keyid");
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the certificate " + path);
+      effects.addIf(
+          state == Presence.PRESENT
+              && (force
+                  || effects
+                      .found(DerivedFile.Found.class)
+                      .filter(now -> now.file() instanceof FileEntry.Present)
+                      .isPresent())
+              && effects.has(
+                  change ->
+                      change.property().equals("content") && !change.before().equals("absent")),
+          HostEffect.Kind.REPLACE,
+          "the certificate " + path);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.builtin.database;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
@@ -10,6 +11,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -68,7 +71,8 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<S
               doc = "Whether the changes go to the binary log, and so to replicas. Default: true.",
               example = "false")
           Optional<Boolean> sqlLogBin,
-      @Canonical.Added MysqlDumpOptions transfer) {
+      @Canonical.Added MysqlDumpOptions transfer)
+      implements StatesEffects {
 
     Spec {
       if (transfer.configOverridesDefaults()
@@ -128,6 +132,20 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<S
               + MysqlLogin.quoted(database)
               + encoding.map(to -> " CHARACTER SET " + to).orElse("")
               + collation.map(to -> " COLLATE " + to).orElse("");
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      for (String database : name) {
+        effects.removesIf(
+            state == State.ABSENT
+                && (name.size() == 1
+                    || effects.has(
+                        change -> List.of(change.property().split(" ")).contains(database))),
+            "database " + database);
+        effects.addIf(
+            state == State.IMPORT, HostEffect.Kind.REPLACE, "the content of database " + database);
+      }
     }
   }
 

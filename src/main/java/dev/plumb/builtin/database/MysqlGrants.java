@@ -1,9 +1,11 @@
 package dev.plumb.builtin.database;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -242,5 +244,24 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
                 .append(":")
                 .append(String.join(",", privileges)));
     return text.isEmpty() ? "none" : text.toString();
+  }
+
+  /** Returns the privileges that only the second of two results of {@link #toString} has. */
+  static Optional<String> gained(String before, String after) {
+    List<String> gained = new ArrayList<>(single(after));
+    gained.removeAll(single(before));
+    return gained.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", gained));
+  }
+
+  private static List<String> single(String text) {
+    return Stream.of(text.split("/"))
+        .filter(part -> part.contains(":"))
+        .flatMap(
+            part ->
+                Stream.of(part.substring(part.lastIndexOf(':') + 1).split(",(?![^(]*\\))"))
+                    .filter(privilege -> !privilege.matches("USAGE|"))
+                    .map(
+                        privilege -> privilege + " on " + part.substring(0, part.lastIndexOf(':'))))
+        .toList();
   }
 }

@@ -2,12 +2,15 @@ package dev.plumb.builtin.database;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -57,7 +60,8 @@ public final class MysqlReplicationModule
               defaultValue = "true",
               ansibleDefault = "false")
           boolean failOnError,
-      MysqlLogin login) {
+      MysqlLogin login)
+      implements StatesEffects {
 
     Spec {
       if ((mode == Mode.CHANGEPRIMARY || mode == Mode.CHANGEREPLICATION)
@@ -76,6 +80,19 @@ public final class MysqlReplicationModule
           + connectionName.map(name -> " " + MysqlLogin.literal(name)).orElse("")
           + rest
           + channel.map(name -> " FOR CHANNEL " + MysqlLogin.literal(name)).orElse("");
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      switch (mode) {
+        case STOPREPLICA -> effects.add(HostEffect.Kind.STOP, "the replication");
+        case CHANGEPRIMARY, CHANGEREPLICATION ->
+            effects.add(HostEffect.Kind.REPLACE, "the source of the replication");
+        case RESETPRIMARY -> effects.add(HostEffect.Kind.REMOVE, "the binary logs");
+        case RESETREPLICA, RESETREPLICAALL ->
+            effects.add(HostEffect.Kind.REMOVE, "the position of the replication");
+        case GETREPLICA, GETPRIMARY, STARTREPLICA -> {}
+      }
     }
   }
 

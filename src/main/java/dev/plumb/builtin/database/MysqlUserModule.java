@@ -4,6 +4,7 @@ import static dev.plumb.builtin.database.MysqlLogin.literal;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -11,6 +12,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -102,7 +105,8 @@ public final class MysqlUserModule
                   "Whether the changes are made in the database mysql, so that its replication filters apply.")
           boolean forceContext,
       @Canonical.Added MysqlPlugin authentication,
-      @Canonical.Added MysqlAccountOptions options) {
+      @Canonical.Added MysqlAccountOptions options)
+      implements StatesEffects {
 
     Spec {
       priv = priv.filter(given -> !given.equals(Value.text("")));
@@ -188,6 +192,34 @@ public final class MysqlUserModule
                           + (value.matches("\\w+") ? value : literal(value))));
       all.addAll(statements);
       return new Step.Run(mysql(String.join(";\n", all)));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      String account = hostAll ? name : name + "@" + host;
+      if (state == Presence.ABSENT) {
+        effects.add(HostEffect.Kind.REMOVE, "database user " + account);
+        return;
+      }
+      if (effects.has("user") || (password.isPresent() && effects.has("password"))) {
+        effects.gives(account, "a database login");
+      }
+      if (effects.areKnown()) {
+        effects
+            .changes(change -> change.property().equals("privileges"))
+            .forEach(
+                change -> {
+                  MysqlGrants.gained(change.before(), change.after())
+                      .ifPresent(more -> effects.gives(account, more));
+                  MysqlGrants.gained(change.after(), change.before())
+                      .ifPresent(
+                          lost -> effects.add(HostEffect.Kind.REMOVE, lost + " from " + account));
+                });
+      } else if (priv.isPresent() && subtractPrivs) {
+        effects.add(HostEffect.Kind.REMOVE, priv.get() + " from " + account);
+      } else {
+        priv.ifPresent(listed -> effects.gives(account, listed));
+      }
     }
   }
 

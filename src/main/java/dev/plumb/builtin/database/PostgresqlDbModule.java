@@ -5,6 +5,7 @@ import static dev.plumb.builtin.database.PostgresLogin.quoted;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
@@ -13,6 +14,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -94,7 +97,8 @@ public final class PostgresqlDbModule
           @Arg(doc = "Further options of pg_dump, pg_restore or psql.", example = "--no-owner")
           Optional<String> targetOpts,
       @Canonical.Added @Arg(doc = "Further options of pg_dump.", example = "--exclude-table=log")
-          Optional<String> dumpExtraArgs) {
+          Optional<String> dumpExtraArgs)
+      implements StatesEffects {
 
     Spec {
       login.checkInput(name, owner, encoding, template, tablespace, sessionRole, comment);
@@ -175,6 +179,17 @@ public final class PostgresqlDbModule
                                   .formatted(literal(space)),
                               "ALTER %s SET TABLESPACE %s".formatted(object, quoted(space)))))
           .toList();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == State.ABSENT, "database " + name);
+      effects.addIf(
+          state == State.RESTORE, HostEffect.Kind.REPLACE, "the content of database " + name);
+      effects.removesIf(state == State.RENAME, "the name of database " + name);
+      if (state == State.PRESENT && effects.has("database", "owner")) {
+        owner.ifPresent(role -> effects.gives(role, "the database " + name));
+      }
     }
   }
 

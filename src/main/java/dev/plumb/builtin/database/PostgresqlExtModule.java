@@ -12,6 +12,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -47,7 +49,8 @@ public final class PostgresqlExtModule
           @Arg(
               doc = "Its comment; an empty one removes it. Left unchanged by default.",
               example = "For the search")
-          Optional<String> comment) {
+          Optional<String> comment)
+      implements StatesEffects {
 
     Spec {
       login.checkInput(name, schema, version, sessionRole, comment);
@@ -66,6 +69,11 @@ public final class PostgresqlExtModule
                   PostgresSetting.comment(
                       text, "EXTENSION " + quoted(name), "obj_description(oid, 'pg_extension')"))
           .toList();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "extension " + name + " of database " + db);
     }
   }
 

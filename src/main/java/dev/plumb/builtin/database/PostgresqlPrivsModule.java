@@ -5,6 +5,7 @@ import static dev.plumb.builtin.database.PostgresLogin.quoted;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -12,6 +13,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -109,7 +112,8 @@ public final class PostgresqlPrivsModule
               example = "false",
               defaultValue = "true")
           boolean failOnRole,
-      PostgresLogin login) {
+      PostgresLogin login)
+      implements StatesEffects {
 
     Spec {
       login.checkInput(roles, targetRoles, sessionRole, schema);
@@ -248,6 +252,12 @@ public final class PostgresqlPrivsModule
               + " FROM "
               + names(to)
           : statement;
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.add(
+          state == Presence.PRESENT ? HostEffect.Kind.GRANT : HostEffect.Kind.REMOVE, subject());
     }
   }
 

@@ -12,6 +12,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -45,7 +47,8 @@ public final class PostgresqlSchemaModule
       @Arg(doc = "With state absent: whether to drop the objects in it too.") boolean cascadeDrop,
       @Arg(doc = "The role to work as after the connection.", example = "owner")
           Optional<String> sessionRole,
-      PostgresLogin login) {
+      PostgresLogin login)
+      implements StatesEffects {
 
     Spec {
       login.checkInput(name, owner, sessionRole, comment);
@@ -77,6 +80,11 @@ public final class PostgresqlSchemaModule
                           PostgresSetting.comment(
                               text, object, "obj_description(oid, 'pg_namespace')")))
           .toList();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "schema " + name + " of database " + loginDb);
     }
   }
 

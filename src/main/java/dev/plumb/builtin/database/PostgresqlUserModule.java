@@ -5,6 +5,7 @@ import static dev.plumb.builtin.database.PostgresLogin.quoted;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -12,6 +13,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -119,7 +122,8 @@ public final class PostgresqlUserModule
               doc =
                   "Privileges to grant on login_db and its tables, separated by slashes. Others are kept; postgresql_privs has all kinds.",
               example = "CONNECT/orders:SELECT,INSERT")
-          Optional<String> priv) {
+          Optional<String> priv)
+      implements StatesEffects {
 
     Spec {
       login.checkInput(name, password, expires, roleAttrFlags, comment, sessionRole);
@@ -220,6 +224,34 @@ public final class PostgresqlUserModule
               + desired
               + (resetUnspecifiedConfiguration ? " AND " + stored + " <@ " + desired : ""),
           String.join(";\n", statements));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      if (state == Presence.ABSENT) {
+        effects.add(HostEffect.Kind.REMOVE, "database role " + name);
+        return;
+      }
+      boolean logsIn = roleAttrFlags.stream().noneMatch("NOLOGIN"::equalsIgnoreCase);
+      if (logsIn && (effects.has("user") || (password.isPresent() && effects.has("password")))) {
+        effects.gives(name, "a database login");
+      }
+      for (String written : roleAttrFlags) {
+        String flag = written.strip().toUpperCase(Locale.ROOT);
+        if (flag.matches("SUPERUSER|CREATEROLE|CREATEDB|REPLICATION|BYPASSRLS")
+            && effects.has(
+                change ->
+                    change.property().matches("user|flags")
+                        && !List.of(change.before().split(" ")).contains(flag))) {
+          effects.gives(name, flag);
+        }
+      }
+      for (PostgresUserPrivileges some : privileges()) {
+        String object = some.table().orElse(loginDb);
+        if (effects.has("user", "privileges on " + object)) {
+          effects.gives(name, String.join(", ", some.names()) + " on " + object);
+        }
+      }
     }
   }
 

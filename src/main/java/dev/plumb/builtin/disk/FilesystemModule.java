@@ -2,6 +2,7 @@ package dev.plumb.builtin.disk;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
@@ -10,6 +11,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -67,7 +70,8 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
           @Arg(
               doc =
                   "Whether a file system grows to the size of its device: ext2 to ext4, or a mounted xfs.")
-          boolean resizefs) {
+          boolean resizefs)
+      implements StatesEffects {
 
     Spec {
       opts = opts.filter(text -> !text.isBlank());
@@ -78,6 +82,20 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
       if (state == Presence.PRESENT && fstype.isEmpty()) {
         throw new IllegalArgumentException("must have an \"fstype\"");
       }
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      String what = "the file system on " + dev;
+      effects.removesIf(state == Presence.ABSENT, what);
+      effects.addIf(
+          state == Presence.PRESENT
+              && force
+              && effects.has(
+                  change ->
+                      change.property().equals("file system") && !change.before().equals("none")),
+          HostEffect.Kind.REPLACE,
+          what);
     }
   }
 

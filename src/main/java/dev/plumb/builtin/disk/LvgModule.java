@@ -3,6 +3,7 @@ package dev.plumb.builtin.disk;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -11,6 +12,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -43,7 +46,8 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
                       + " a group to remove.")
           boolean force,
       @Arg(doc = "Whether the group exists.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state)
+      implements StatesEffects {
 
     Spec {
       Lvm.checkName("vg", vg);
@@ -61,6 +65,17 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
           .add(Lvm.words(pvOptions))
           .add("--", device)
           .step();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "volume group " + vg);
+      effects
+          .changes(change -> state == Presence.PRESENT && change.after().equals("absent"))
+          .forEach(
+              change ->
+                  effects.add(
+                      HostEffect.Kind.REMOVE, change.property() + " from volume group " + vg));
     }
   }
 

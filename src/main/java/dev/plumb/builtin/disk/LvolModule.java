@@ -4,6 +4,7 @@ import dev.plumb.builtin.disk.Lvm.Group;
 import dev.plumb.builtin.disk.Lvm.Volume;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -11,6 +12,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -46,7 +49,8 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
       @Arg(doc = "Whether to destroy data: to remove or shrink the volume.") boolean force,
       @Arg(doc = "Whether the volume is active.", defaultValue = "true") boolean active,
       @Arg(doc = "Whether the volume exists.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state)
+      implements StatesEffects {
 
     Spec {
       Lvm.checkName("vg", vg);
@@ -96,6 +100,30 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
           .add("--", path())
           .add(program.equals("lvextend") ? devices() : new String[0])
           .uninterruptedStep();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      String volume = "volume " + vg + "/" + snapshot.or(() -> lv).or(() -> thinpool).orElse("");
+      if (state == Presence.ABSENT) {
+        effects.add(HostEffect.Kind.REMOVE, volume);
+        return;
+      }
+      effects.addIf(!active && effects.sets("active", "no"), HostEffect.Kind.STOP, volume);
+      effects.removesIf(
+          shrink
+              && force
+              && effects.has(
+                  change ->
+                      change.property().equals("size")
+                          && mebibytes(change.after()) < mebibytes(change.before())),
+          "the end of " + volume);
+    }
+
+    private static long mebibytes(String size) {
+      return size.matches("\\d{1,18} MiB")
+          ? Long.parseLong(size.substring(0, size.indexOf(' ')))
+          : 0;
     }
   }
 

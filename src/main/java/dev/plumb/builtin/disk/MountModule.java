@@ -2,6 +2,7 @@ package dev.plumb.builtin.disk;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.Permissions;
@@ -15,6 +16,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -94,7 +97,8 @@ public final class MountModule
           @Arg(
               doc =
                   "Whether reports and the result leave out the options, which can contain a password.")
-          boolean optsNoLog) {
+          boolean optsNoLog)
+      implements StatesEffects {
 
     Spec {
       src = src.filter(text -> !text.isEmpty());
@@ -126,6 +130,18 @@ public final class MountModule
     MountEntry entry() {
       return new MountEntry(
           src.orElse("none"), path.toString(), fstype.orElse("auto"), options(), dump, passno);
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      String mount = "the mount " + path;
+      effects.removesIf(
+          (state == State.UNMOUNTED || state == State.ABSENT) && effects.sets("mounted", "no"),
+          mount);
+      effects.removesIf(
+          state.isUnlisted() && effects.sets("line in " + fstab, "absent"),
+          path + " from " + fstab);
+      effects.addIf(effects.areKnown() && effects.has("source"), HostEffect.Kind.REPLACE, mount);
     }
   }
 

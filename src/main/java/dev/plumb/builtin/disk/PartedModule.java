@@ -10,6 +10,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -83,7 +85,8 @@ public final class PartedModule implements TaskModule<PartedModule.Spec, PartedM
               doc = "The unit of sizes in the result, and of positions without a unit.",
               example = "MiB",
               defaultValue = "KiB")
-          String unit) {
+          String unit)
+      implements StatesEffects {
 
     Spec {
       if (state != State.INFO && number.isEmpty()) {
@@ -92,6 +95,11 @@ public final class PartedModule implements TaskModule<PartedModule.Spec, PartedM
       if (name.isPresent() && !label.equals("gpt")) {
         throw new IllegalArgumentException("takes \"name\" only with \"label: gpt\"");
       }
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == State.ABSENT, "partition " + number.orElse(0) + " of " + device);
     }
   }
 

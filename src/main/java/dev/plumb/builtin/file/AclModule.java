@@ -2,6 +2,7 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.module.Arg;
@@ -9,6 +10,8 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -77,7 +80,8 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
           Mask recalculateMask,
       @Canonical.Added
           @Arg(doc = "Must be false: the module manages POSIX lists.", example = "false")
-          boolean useNfsv4Acls) {
+          boolean useNfsv4Acls)
+      implements StatesEffects {
 
     Spec {
       if (useNfsv4Acls) {
@@ -140,6 +144,12 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
                   follow ? "yes" : "",
                   "PLUMB_RECURSE",
                   recursive ? "yes" : ""));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.addIf(state == State.PRESENT, HostEffect.Kind.GRANT, text() + " on " + path);
+      effects.removesIf(state == State.ABSENT, "the ACL entry " + text() + " of " + path);
     }
   }
 

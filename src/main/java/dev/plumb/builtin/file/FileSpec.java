@@ -1,10 +1,13 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
@@ -71,7 +74,7 @@ record FileSpec(
         boolean unsafeWrites,
     FileLabels labels,
     @Canonical.Added Language language)
-    implements LabelledModule.Labelled {
+    implements LabelledModule.Labelled, StatesEffects {
 
   /** What a path must be. */
   enum State {
@@ -191,5 +194,19 @@ record FileSpec(
       }
     }
     return path.isEmpty() ? "/" : path.toString();
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    State wanted = state.orElse(State.FILE);
+    effects.removesIf(wanted == State.ABSENT, path);
+    effects.addIf(
+        (wanted == State.LINK || wanted == State.HARD)
+            && force
+            && effects.has(
+                change ->
+                    change.property().equals("state") && change.before().matches("file|directory")),
+        HostEffect.Kind.REPLACE,
+        path + " by a link");
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.file;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.CopiedPermissions;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.FileLabels;
@@ -17,6 +18,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CopiesFromDelegate;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -83,7 +86,8 @@ public final class SynchronizeModule
               defaultValue = "true",
               ansibleDefault = "false")
           boolean decrypt,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language)
+      implements StatesEffects {
 
     Spec {
       if (!rsync.remoteSrc()) {
@@ -131,6 +135,20 @@ public final class SynchronizeModule
           new ValidationCommand.Option(Optional.empty()),
           FileLabels.NONE,
           Language.FREEMARKER);
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(delete && !effects.areKnown(), "files in " + dest);
+      effects
+          .changes(change -> change.after().equals("absent"))
+          .forEach(
+              change ->
+                  effects.add(
+                      HostEffect.Kind.REMOVE,
+                      (change.before().equals("present") ? change.property() : change.before())
+                          + " in "
+                          + dest));
     }
   }
 

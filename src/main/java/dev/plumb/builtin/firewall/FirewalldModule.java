@@ -3,6 +3,7 @@ package dev.plumb.builtin.firewall;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
@@ -11,6 +12,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -88,7 +91,8 @@ public final class FirewalldModule
               doc =
                   "Whether only the permanent configuration is changed while firewalld does not run. In Ansible content, a task that is only permanent needs no daemon.")
           boolean offline,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language)
+      implements StatesEffects {
 
     Spec {
       zone = zone.filter(name -> !name.isEmpty());
@@ -188,6 +192,31 @@ public final class FirewalldModule
               ? Command.shell(RESTORE_ZONE, iface.orElseThrow())
               : command(enabled() ? "remove" : "add", false),
           Duration.ofSeconds(30));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      String inZone = zone.map(" in the zone "::concat).orElse("");
+      if (!enabled()) {
+        effects.add(
+            HostEffect.Kind.REMOVE,
+            "the firewall's "
+                + setting()
+                    .or(() -> target.map("target "::concat))
+                    .map(what -> what.replaceFirst("=", " ") + inZone)
+                    .orElse("zone " + zone.orElse("")));
+      } else if (target.equals(Optional.of("ACCEPT"))) {
+        effects.add(HostEffect.Kind.OPEN, "all ports" + inZone);
+      } else if (service.isPresent()
+          || port.isPresent()
+          || protocol.isPresent()
+          || !portForward.isEmpty()
+          || richRule.filter(rule -> List.of(rule.split("\\s+")).contains("accept")).isPresent()
+          || zone.equals(Optional.of("trusted"))) {
+        setting()
+            .ifPresent(
+                what -> effects.add(HostEffect.Kind.OPEN, what.replaceFirst("=", " ") + inZone));
+      }
     }
   }
 

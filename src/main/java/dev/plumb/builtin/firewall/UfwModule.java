@@ -2,6 +2,7 @@ package dev.plumb.builtin.firewall;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
 import dev.plumb.module.EarlierTasks;
@@ -11,6 +12,8 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.RestorableFirewall;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -146,7 +149,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
               example = "first-ipv4",
               defaultValue = "zero")
           InsertOrigin insertRelativeTo)
-      implements RestorableFirewall {
+      implements RestorableFirewall, StatesEffects {
 
     Spec {
       proto = given(proto);
@@ -244,6 +247,47 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
           .option("proto", proto)
           .addIf(comment.isPresent() && !delete, "comment", comment.orElse(""))
           .build();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.addIf(
+          state.equals(Optional.of(Firewall.DISABLED)) && effects.sets("firewall", "disabled"),
+          HostEffect.Kind.DISABLE,
+          "the firewall");
+      effects.addIf(
+          state.equals(Optional.of(Firewall.RELOADED)) && effects.sets("firewall", "reloaded"),
+          HostEffect.Kind.RELOAD,
+          "the firewall");
+      effects.removesIf(state.equals(Optional.of(Firewall.RESET)), "all rules of the firewall");
+      Direction way = direction.orElse(Direction.IN);
+      boolean isOutgoing = way == Direction.OUT || way == Direction.OUTGOING;
+      effects.addIf(
+          policy.equals(Optional.of(Verdict.ALLOW))
+              && !isOutgoing
+              && effects.has(way.policy() + " policy"),
+          HostEffect.Kind.OPEN,
+          "all ports");
+      if (rule.isPresent() && effects.has("rule")) {
+        String what =
+            name.or(
+                        () ->
+                            toPort.map(
+                                port ->
+                                    "port "
+                                        + port
+                                        + proto
+                                            .filter(own -> !own.equals("any"))
+                                            .map("/"::concat)
+                                            .orElse("")))
+                    .orElse("all ports")
+                + fromIp.filter(from -> !from.equals("any")).map(" for "::concat).orElse("");
+        effects.removesIf(delete, "the firewall rule \"" + rule.get().word() + " " + what + "\"");
+        effects.addIf(
+            !delete && !isOutgoing && (rule.get() == Verdict.ALLOW || rule.get() == Verdict.LIMIT),
+            HostEffect.Kind.OPEN,
+            what);
+      }
     }
   }
 

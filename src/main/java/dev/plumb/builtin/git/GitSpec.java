@@ -1,6 +1,8 @@
 package dev.plumb.builtin.git;
 
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
@@ -88,7 +90,8 @@ record GitSpec(
             example = "/tmp/app.tar.gz")
         Optional<RemotePath> archive,
     @Canonical.Added @Arg(doc = "The prefix of the paths in the archive.", example = "app/")
-        Optional<String> archivePrefix) {
+        Optional<String> archivePrefix)
+    implements StatesEffects {
 
   private static final Pattern CREDENTIALS = Pattern.compile("(https?://)([^/@:]*):([^/@]*)@(.*)");
 
@@ -182,5 +185,10 @@ record GitSpec(
 
   private static String decoded(String text) {
     return text.isEmpty() ? "" : URI.create("//" + text + "@host").getUserInfo();
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.removesIf(force && effects.has("changed files"), "the local changes in " + dest);
   }
 }

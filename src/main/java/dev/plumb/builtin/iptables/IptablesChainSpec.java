@@ -3,6 +3,8 @@ package dev.plumb.builtin.iptables;
 import dev.plumb.host.lockout.LockoutOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +45,8 @@ record IptablesChainSpec(
             doc = "Whether the chain is restored at boot, from a file in /etc/plumb/iptables.",
             defaultValue = "true")
         boolean persist,
-    LockoutOptions risk) {
+    LockoutOptions risk)
+    implements StatesEffects {
 
   /** The position of plumb's jump in a built-in chain. */
   enum Position {
@@ -132,5 +135,16 @@ record IptablesChainSpec(
     return position == Position.FIRST
         ? new TableEdit.Insert(chain, 1, jump)
         : new TableEdit.Append(chain, jump);
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    boolean stays = state == Presence.PRESENT;
+    FilterEffects.state(
+        chain,
+        rules.stream().filter(_ -> stays).map(rule -> rule.toRule(table.ipVersion())).toList(),
+        policy,
+        effects);
+    effects.removesIf(!effects.areKnown() && !stays, "the chain " + ownChain());
   }
 }

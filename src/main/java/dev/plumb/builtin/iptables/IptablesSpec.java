@@ -3,7 +3,10 @@ package dev.plumb.builtin.iptables;
 import dev.plumb.host.lockout.LockoutOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
+import java.util.List;
 import java.util.Optional;
 
 record IptablesSpec(
@@ -37,7 +40,8 @@ record IptablesSpec(
     LockoutOptions risk,
     @Canonical.Added
         @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb resolves no addresses.")
-        boolean numeric) {
+        boolean numeric)
+    implements StatesEffects {
 
   /** Where a new rule is added. */
   enum Action {
@@ -62,5 +66,18 @@ record IptablesSpec(
     }
     // Throws if the rule is invalid.
     rule.toRule(table.ipVersion());
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    boolean keepsRule = state == Presence.PRESENT && !flush && policy.isEmpty() && !rule.isEmpty();
+    FilterEffects.state(
+        chain.orElse(""),
+        keepsRule ? List.of(rule.toRule(table.ipVersion())) : List.of(),
+        policy,
+        effects);
+    effects.removesIf(
+        !effects.areKnown() && (flush || state == Presence.ABSENT),
+        "rules of " + chain.orElse("the firewall"));
   }
 }

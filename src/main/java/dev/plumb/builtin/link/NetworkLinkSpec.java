@@ -1,8 +1,11 @@
 package dev.plumb.builtin.link;
 
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.lockout.LockoutOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,7 +50,8 @@ record NetworkLinkSpec(
                     + " the host uses one of them, else by a unit that plumb installs.",
             defaultValue = "true")
         boolean persist,
-    LockoutOptions risk) {
+    LockoutOptions risk)
+    implements StatesEffects {
 
   /** The kinds of links that plumb creates. */
   enum Kind {
@@ -132,5 +136,21 @@ record NetworkLinkSpec(
   /** Returns the namespace of the peer of a veth. */
   Optional<LinkName> effectivePeerNamespace() {
     return peerNamespace.or(() -> namespace);
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    String link = "network link " + name;
+    if (state == Presence.ABSENT) {
+      effects.add(HostEffect.Kind.REMOVE, link);
+      return;
+    }
+    effects.addIf(
+        effects.areKnown()
+            && effects.has(
+                change -> change.property().equals("link") && !change.before().equals("absent")),
+        HostEffect.Kind.REPLACE,
+        link);
+    effects.addIf(!up && effects.sets(name.value(), "down"), HostEffect.Kind.STOP, link);
   }
 }

@@ -2,6 +2,8 @@ package dev.plumb.builtin.link;
 
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 
 record NetworkNamespaceSpec(
     @Arg(doc = "The namespace's name.", example = "blue") LinkName name,
@@ -10,4 +12,11 @@ record NetworkNamespaceSpec(
     @Arg(
             doc = "Whether the namespace is restored at boot, by a unit that plumb installs.",
             defaultValue = "true")
-        boolean persist) {}
+        boolean persist)
+    implements StatesEffects {
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.removesIf(state == Presence.ABSENT, "network namespace " + name);
+  }
+}

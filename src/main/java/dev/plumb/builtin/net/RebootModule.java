@@ -2,6 +2,7 @@ package dev.plumb.builtin.net;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -9,6 +10,8 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Reconnects;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -71,7 +74,13 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
                   "Accepted for Ansible compatibility; ignored: the timeout of the connection applies to each attempt.",
               example = "5")
           Optional<Duration> connectTimeout)
-      implements Reconnects {}
+      implements Reconnects, StatesEffects {
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.add(HostEffect.Kind.REBOOT, "");
+    }
+  }
 
   // The answer must arrive before the host goes down.
   private static final String REBOOT =

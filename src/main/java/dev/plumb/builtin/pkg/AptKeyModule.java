@@ -10,6 +10,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -59,7 +61,8 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
           @Arg(
               doc = "Whether to verify the certificate of the URL. Default: true.",
               example = "false")
-          Optional<Boolean> validateCerts) {
+          Optional<Boolean> validateCerts)
+      implements StatesEffects {
 
     Spec {
       url = url.filter(text -> !text.isEmpty());
@@ -79,6 +82,11 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
       if (keyserver.isPresent() && id.isEmpty()) {
         throw new IllegalArgumentException("must have an \"id\" with \"keyserver\"");
       }
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the apt key" + id.map(" "::concat).orElse(""));
     }
   }
 

@@ -9,6 +9,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
@@ -77,7 +79,8 @@ public final class AptRepositoryModule
           boolean validateCerts,
       @Canonical.Added
           @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python library.")
-          boolean installPythonApt) {
+          boolean installPythonApt)
+      implements StatesEffects {
 
     Spec {
       filename = filename.filter(name -> !name.isEmpty());
@@ -144,6 +147,11 @@ public final class AptRepositoryModule
       // Other users can read the name, so it must not depend on a password.
       String digest = Bytes.utf8(normal(repo).replaceFirst("//[^/ ]*@", "//")).sha256().hex();
       return RemotePath.of("/var/lib/apt/plumb-pending-" + digest.substring(0, 12));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the repository " + withoutTokens(repo));
     }
   }
 

@@ -4,6 +4,8 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,7 +95,7 @@ record AptSpec(
                 "Whether to delete all downloaded packages. With \"name\": only if the task changes packages.")
         boolean clean,
     @Canonical.Added Language language)
-    implements Housekeeping.FollowsLists {
+    implements Housekeeping.FollowsLists, StatesEffects {
 
   enum State {
     PRESENT,
@@ -263,5 +265,11 @@ record AptSpec(
   /** Whether the age of the package lists matters. */
   boolean limitsListsAge() {
     return cacheValidTime.isPositive();
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    PackageEffects.state(
+        state == State.ABSENT ? name.orElse(List.of()) : List.of(), autoremove, effects);
   }
 }

@@ -17,6 +17,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.FetchesNewest;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -73,7 +75,7 @@ public final class Deb822RepositoryModule
       @Canonical.Added
           @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python.")
           boolean installPythonDebian)
-      implements FetchesNewest {
+      implements FetchesNewest, StatesEffects {
 
     /** The arguments about how apt checks the repository, by the fields that they set. */
     record Checks(
@@ -171,6 +173,11 @@ public final class Deb822RepositoryModule
 
     private static void add(StringBuilder text, String field, Optional<Boolean> value) {
       value.ifPresent(yes -> add(text, field, List.of(yes ? "yes" : "no")));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the repository " + name);
     }
   }
 

@@ -10,6 +10,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -45,7 +47,8 @@ public final class DpkgDivertModule
               ansibleDefault = "true")
           boolean force,
       @Arg(doc = "Whether the diversion exists.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state)
+      implements StatesEffects {
 
     Spec {
       if (!holder.matches("LOCAL|[a-z0-9][a-z0-9+.-]+")) {
@@ -70,6 +73,11 @@ public final class DpkgDivertModule
       return holder.equals("LOCAL")
           ? run("--local", "--divert", wanted.to(), "--add")
           : run("--package", holder, "--divert", wanted.to(), "--add");
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the diversion of " + path);
     }
   }
 

@@ -12,6 +12,8 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -51,7 +53,8 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
       @Arg(doc = "Whether to run no scripts of packages.") boolean ignoreScripts,
       @Arg(doc = "The registry.", example = "https://registry.npmjs.org") Optional<String> registry,
       @Arg(doc = "The program.", example = "/opt/node/bin/npm", defaultValue = "npm")
-          String executable) {
+          String executable)
+      implements StatesEffects {
 
     Spec {
       if (version.isEmpty() && name.orElse("").matches("@?[\\w./-]+@[^:/]+")) {
@@ -106,6 +109,11 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
 
     private static Step run(CommandBuilder npm) {
       return new Step.Run(npm.build().withTimeout(Duration.ofMinutes(30)));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesEach("npm package", name.filter(_ -> state == State.ABSENT).stream().toList());
     }
   }
 

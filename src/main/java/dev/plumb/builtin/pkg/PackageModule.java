@@ -14,6 +14,8 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
@@ -42,7 +44,7 @@ public final class PackageModule
         Restorer {
 
   /** Stands for the packages that nothing requires, also in the probe's script. */
-  private static final String UNNEEDED = "unneeded packages";
+  static final String UNNEEDED = "unneeded packages";
 
   /** The wanted state. */
   enum State {
@@ -142,7 +144,7 @@ public final class PackageModule
       @Canonical.Added AptOverrides overrides,
       @Canonical.Added ManagerOptions options,
       @Canonical.Added Language language)
-      implements Housekeeping.FollowsLists {
+      implements Housekeeping.FollowsLists, StatesEffects {
 
     Spec {
       updateCache = AptSpec.orDefault(updateCache, language);
@@ -229,6 +231,14 @@ public final class PackageModule
           lockTimeout.orElse(Duration.ofMinutes(2)),
           false,
           language);
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      PackageEffects.state(
+          state == State.ABSENT || state == State.REMOVED ? names() : List.of(),
+          autoremove,
+          effects);
     }
   }
 

@@ -8,6 +8,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -41,7 +43,8 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
           @Arg(
               doc = "Whether to verify the certificate of the URL. Default: true.",
               example = "false")
-          Optional<Boolean> validateCerts) {
+          Optional<Boolean> validateCerts)
+      implements StatesEffects {
 
     Command command(ShellScript script) {
       String allowed =
@@ -66,6 +69,11 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
       if (state == Presence.PRESENT && !key.contains("/")) {
         throw new IllegalArgumentException("must have a URL or a path as \"key\"");
       }
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the rpm key " + key);
     }
   }
 

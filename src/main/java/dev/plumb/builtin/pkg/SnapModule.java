@@ -2,6 +2,7 @@ package dev.plumb.builtin.pkg;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.json.JsonReader;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
@@ -9,6 +10,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -51,7 +54,8 @@ public final class SnapModule implements TaskModule<SnapModule.Spec, SnapModule.
       @Arg(
               doc = "Options, each KEY=VALUE for all snaps or SNAP:KEY=VALUE.",
               example = "['daemon.group=adm']")
-          List<String> options) {
+          List<String> options)
+      implements StatesEffects {
 
     Spec {
       channel = channel.filter(text -> !text.isEmpty());
@@ -76,6 +80,17 @@ public final class SnapModule implements TaskModule<SnapModule.Spec, SnapModule.
                           ? Stream.of(option)
                           : name.stream().map(snap -> snap + ":" + option))
               .toList();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesEach("snap", state == State.ABSENT ? name : List.of());
+      name.forEach(
+          snap ->
+              effects.addIf(
+                  state == State.DISABLED && effects.sets(snap, "disabled"),
+                  HostEffect.Kind.DISABLE,
+                  "snap " + snap));
     }
   }
 

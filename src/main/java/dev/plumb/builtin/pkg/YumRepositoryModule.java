@@ -9,6 +9,8 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.LinkedHashMap;
@@ -78,7 +80,7 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
               example = "/etc/dnf/repos.d")
           Optional<RemotePath> reposdir,
       @Canonical.Added YumRepositorySettings settings)
-      implements LabelledModule.Labelled {
+      implements LabelledModule.Labelled, StatesEffects {
 
     Spec {
       if (name.contains("/") || name.contains("]") || file.orElse("").contains("/")) {
@@ -122,6 +124,11 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
             }
           });
       return text.toString();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the repository " + name);
     }
   }
 

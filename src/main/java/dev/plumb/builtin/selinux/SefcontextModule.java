@@ -9,6 +9,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.state.Probe;
 import java.util.ArrayList;
@@ -70,7 +72,8 @@ public final class SefcontextModule implements TaskModule<SefcontextModule.Spec,
       @Arg(doc = "Whether the kernel reads the policy again.", defaultValue = "true")
           boolean reload,
       @Arg(doc = "Whether to change the policy also if SELinux is disabled.")
-          boolean ignoreSelinuxState) {
+          boolean ignoreSelinuxState)
+      implements StatesEffects {
 
     Spec {
       if (!target.matches("/\\S*")) {
@@ -103,6 +106,11 @@ public final class SefcontextModule implements TaskModule<SefcontextModule.Spec,
           .addIf(!reload, "-N")
           .add(action)
           .addIf(ftype != FileType.A, "-f", ftype.name().toLowerCase(Locale.ROOT));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the SELinux context of " + target);
     }
   }
 

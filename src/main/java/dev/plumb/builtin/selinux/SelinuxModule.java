@@ -2,6 +2,7 @@ package dev.plumb.builtin.selinux;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
@@ -11,6 +12,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -49,12 +52,22 @@ public final class SelinuxModule
               example = "/etc/selinux/config",
               defaultValue = "/etc/selinux/config",
               aliases = {"conf", "file"})
-          RemotePath configfile) {
+          RemotePath configfile)
+      implements StatesEffects {
 
     Spec {
       if (policy.isEmpty() && state != Mode.DISABLED) {
         throw new IllegalArgumentException("must have a \"policy\" unless the state is disabled");
       }
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.addIf(
+          state != Mode.ENFORCING
+              && effects.has(change -> change.before().equalsIgnoreCase("enforcing")),
+          HostEffect.Kind.DISABLE,
+          "SELinux");
     }
   }
 

@@ -9,6 +9,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -38,7 +40,8 @@ public final class SeportModule implements TaskModule<SeportModule.Spec, Semanag
       @Arg(doc = "Whether the kernel reads the policy again.", defaultValue = "true")
           boolean reload,
       @Arg(doc = "Whether to change the policy also if SELinux is disabled.")
-          boolean ignoreSelinuxState) {
+          boolean ignoreSelinuxState)
+      implements StatesEffects {
 
     Spec {
       if (ports.isEmpty()
@@ -62,6 +65,12 @@ public final class SeportModule implements TaskModule<SeportModule.Spec, Semanag
           .addIf(withType, "-t", setype)
           .add("-p", protocol(), port)
           .uninterruptedStep();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(
+          state == Presence.ABSENT, "the SELinux type of port " + String.join(", ", ports));
     }
   }
 

@@ -13,6 +13,8 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.module.internal.RunsDaemon;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -45,7 +47,8 @@ public final class RollingServiceModule
               example = "[curl, -fsS, 'http://127.0.0.1:8888/']")
           List<String> serves,
       @Arg(doc = "How long to wait until the service serves.", example = "60", defaultValue = "60")
-          Duration patience) {
+          Duration patience)
+      implements StatesEffects {
 
     Step.Await serving() {
       Command condition =
@@ -53,6 +56,11 @@ public final class RollingServiceModule
               ? Command.of("systemctl", "is-active", "--quiet", "--", name.value())
               : Command.of(serves);
       return new Step.Await(condition, patience, Duration.ofMillis(500));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.restartsRolling(name.value());
     }
   }
 

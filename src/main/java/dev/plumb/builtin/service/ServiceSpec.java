@@ -5,6 +5,8 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.ManagesUnits;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Canonical;
@@ -89,7 +91,7 @@ record ServiceSpec(
             aliases = "args")
         Optional<String> arguments,
     @Canonical.Added Language language)
-    implements ManagesUnits {
+    implements ManagesUnits, StatesEffects {
 
   /**
    * A unit as a task names it.
@@ -187,5 +189,10 @@ record ServiceSpec(
   @Override
   public boolean isForUser() {
     return scope == ManagerScope.USER;
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    ServiceEffects.state(this, effects);
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.builtin.service;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -9,6 +10,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -66,7 +69,8 @@ public final class SupervisorctlModule
       @Arg(
               doc = "The program supervisorctl. Default: as found in the path.",
               example = "/opt/venv/bin/supervisorctl")
-          Optional<RemotePath> supervisorctlPath) {
+          Optional<RemotePath> supervisorctlPath)
+      implements StatesEffects {
 
     Spec {
       if (!name.matches("[^\\s:*-][^\\s:*]*(:[^\\s:*]*)?")) {
@@ -121,6 +125,14 @@ public final class SupervisorctlModule
 
     private String group() {
       return name.replaceFirst(":$", "");
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      String program = "program " + name;
+      effects.addIf(state == Wanted.RESTARTED, HostEffect.Kind.RESTART, program);
+      effects.addIf(state == Wanted.STOPPED, HostEffect.Kind.STOP, program);
+      effects.removesIf(state == Wanted.ABSENT, program);
     }
   }
 

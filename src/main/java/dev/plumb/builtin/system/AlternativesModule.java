@@ -9,6 +9,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -69,7 +71,8 @@ public final class AlternativesModule
                       + " selects the path with the highest priority.",
               example = "auto",
               defaultValue = "selected")
-          Selection state) {
+          Selection state)
+      implements StatesEffects {
 
     Spec {
       if (path.isEmpty() && state != Selection.AUTO) {
@@ -85,6 +88,12 @@ public final class AlternativesModule
               ? now.map(Alternative::followers).orElse(Map.of())
               : subcommands.stream()
                   .collect(Collectors.toMap(Follower::name, each -> each.path().value())));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(
+          state == Selection.ABSENT, "alternative " + path.map(RemotePath::value).orElse(name));
     }
   }
 

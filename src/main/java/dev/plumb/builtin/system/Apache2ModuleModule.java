@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
@@ -9,6 +10,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
@@ -37,13 +40,19 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
       @Canonical.Added
           @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb has no such warning.")
           boolean warnMpmAbsent,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language)
+      implements StatesEffects {
 
     Spec {
       if (!name.matches("[\\w.-]+")) {
         throw new IllegalArgumentException(
             "must have the \"name\" of a module, but was given \"" + name + "\"");
       }
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.addIf(state == Presence.ABSENT, HostEffect.Kind.DISABLE, "Apache's module " + name);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.plumb.builtin.system;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.FileProblems;
@@ -23,6 +24,8 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -50,6 +53,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -99,7 +103,7 @@ public final class AuthorizedKeyModule
               example = "false")
           Optional<Boolean> validateCerts,
       @Canonical.Added Language language)
-      implements ManagedPart.Source {
+      implements ManagedPart.Source, StatesEffects {
 
     Spec {
       comment = comment.filter(text -> !text.isEmpty());
@@ -142,6 +146,19 @@ public final class AuthorizedKeyModule
           .filter(line -> !isComment(line))
           .map(line -> new ManagedPart(keys, "key/" + data(line), true))
           .toList();
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      Optional<Found> found = effects.found(Found.class).filter(_ -> effects.areKnown());
+      String keys = found.flatMap(Found::fetched).orElse(key);
+      List<String> before = found.map(file -> file.keys().lines()).orElse(List.of());
+      List<String> after = edited(this, keys, before);
+      added(before, after).forEach(name -> effects.gives(user, name));
+      // If the file is unknown, it may have the keys.
+      added(after, found.isEmpty() && state == Presence.ABSENT ? lines(keys) : before)
+          .forEach(name -> effects.add(HostEffect.Kind.REMOVE, name + " of " + user));
+      effects.removesIf(exclusive && !effects.areKnown(), "other SSH keys of " + user);
     }
   }
 
@@ -376,6 +393,22 @@ public final class AuthorizedKeyModule
   private static String data(String line) {
     Matcher found = KEY.matcher(line.strip());
     return !isComment(line) && found.matches() ? found.group(2) : line;
+  }
+
+  /** Names the keys that only the second lines have: by their comments, or else by their ends. */
+  private static Stream<String> added(List<String> before, List<String> after) {
+    Set<String> known = before.stream().map(AuthorizedKeyModule::data).collect(Collectors.toSet());
+    return after.stream()
+        .filter(line -> !isComment(line) && !known.contains(data(line)))
+        .map(line -> KEY.matcher(line.strip()))
+        .map(
+            key ->
+                !key.matches()
+                    ? "an SSH key"
+                    : "the SSH key "
+                        + (key.group(3) == null
+                            ? "..." + key.group(2).substring(Math.max(0, key.group(2).length() - 8))
+                            : key.group(3)));
   }
 
   private static String count(List<String> lines) {

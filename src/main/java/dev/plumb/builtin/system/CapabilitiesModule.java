@@ -8,6 +8,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -45,7 +47,8 @@ public final class CapabilitiesModule
               doc = "Whether the program has the capability.",
               example = "absent",
               defaultValue = "present")
-          Presence state) {
+          Presence state)
+      implements StatesEffects {
 
     Spec {
       capability = capability.toLowerCase(Locale.ROOT);
@@ -54,6 +57,13 @@ public final class CapabilitiesModule
             "must have a \"capability\" such as \"cap_net_raw+ep\", but was given \""
                 + capability
                 + "\"");
+      }
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      if (state == Presence.PRESENT) {
+        effects.gives(path, capability);
       }
     }
   }

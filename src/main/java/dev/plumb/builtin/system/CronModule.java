@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.EarlierTasks;
@@ -11,6 +12,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Restorer;
 import dev.plumb.restore.Reversible;
@@ -95,7 +98,8 @@ public final class CronModule
           @Canonical.Added
           Optional<Crontab.Marker> marker,
       @Canonical.Added CronOptions options,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language)
+      implements StatesEffects {
 
     Spec {
       cronFile = cronFile.filter(file -> !file.isEmpty());
@@ -161,6 +165,13 @@ public final class CronModule
               .orElse(String.join(" ", minute, hour, day, month, weekday));
       String runner = cronFile.isPresent() ? user.orElse(UserName.ROOT) + " " : "";
       return job.map(command -> (disabled ? "#" : "") + time + " " + runner + command);
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, (env ? "cron variable " : "cron job ") + name);
+      effects.addIf(
+          state == Presence.PRESENT && disabled, HostEffect.Kind.DISABLE, "cron job " + name);
     }
   }
 

@@ -9,6 +9,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
@@ -42,7 +44,8 @@ public final class CronvarModule
               example = "etcd")
           Optional<String> cronFile,
       CronOptions options,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language)
+      implements StatesEffects {
 
     Spec {
       cronFile = cronFile.filter(file -> !file.isEmpty());
@@ -65,6 +68,11 @@ public final class CronvarModule
       return value
           .filter(_ -> state == Presence.PRESENT)
           .map(text -> name + "=" + (text.isEmpty() ? "\"\"" : text));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "cron variable " + name);
     }
   }
 

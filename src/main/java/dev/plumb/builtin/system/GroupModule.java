@@ -9,6 +9,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -54,9 +56,15 @@ public final class GroupModule
           Optional<Integer> gidMin,
       @Canonical.Added
           @Arg(doc = "The largest ID for a new group. Default: /etc/login.defs.", example = "2999")
-          Optional<Integer> gidMax) {
+          Optional<Integer> gidMax)
+      implements StatesEffects {
     Spec {
       UserSpec.requireName(name);
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "group " + name);
     }
   }
 

@@ -11,6 +11,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -39,12 +41,18 @@ public final class LocaleGenModule
   record Spec(
       @Arg(doc = "The locales.", example = "[en_US.UTF-8, de_DE.UTF-8]") List<String> name,
       @Arg(doc = "Whether they exist.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state)
+      implements StatesEffects {
 
     Spec {
       if (name.isEmpty()) {
         throw new IllegalArgumentException("must have a locale in \"name\"");
       }
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      name.forEach(locale -> effects.removesIf(state == Presence.ABSENT, "locale " + locale));
     }
   }
 

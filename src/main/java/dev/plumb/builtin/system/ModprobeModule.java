@@ -13,6 +13,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
@@ -47,7 +49,8 @@ public final class ModprobeModule
                       + " exist, so that the module is loaded at boot. disabled leaves them alone.",
               example = "present",
               defaultValue = "disabled")
-          Persistence persistent) {
+          Persistence persistent)
+      implements StatesEffects {
 
     Spec {
       if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_-]*")) {
@@ -68,6 +71,11 @@ public final class ModprobeModule
       return persistent == Persistence.PRESENT && params.isPresent()
           ? "options " + name + " " + params.get() + "\n"
           : "";
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "kernel module " + name);
     }
   }
 

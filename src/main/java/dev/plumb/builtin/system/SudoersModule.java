@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileOptions;
@@ -19,6 +20,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
@@ -79,7 +82,8 @@ public final class SudoersModule
               example = "detect",
               defaultValue = "required",
               ansibleDefault = "detect")
-          Validation validation) {
+          Validation validation)
+      implements StatesEffects {
 
     Spec {
       // sudo ignores other files.
@@ -131,6 +135,17 @@ public final class SudoersModule
               false);
       return new FilePlacement(
           options, new FilePlacement.FromController(Content.utf8(line()), Optional.empty()), true);
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      if (state == Presence.ABSENT) {
+        effects.add(HostEffect.Kind.REMOVE, "the sudo rule " + name);
+      } else if (effects.has(change -> !Change.PERMISSIONS.contains(change.property()))) {
+        effects.gives(
+            user.orElseGet(() -> "the group " + group.orElse("")),
+            commands.equals(List.of("ALL")) ? "sudo" : "sudo for " + String.join(", ", commands));
+      }
     }
   }
 

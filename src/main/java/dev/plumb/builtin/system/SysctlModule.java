@@ -15,6 +15,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -71,7 +73,8 @@ public final class SysctlModule
           boolean reload,
       @Arg(doc = "Same as reload; either is enough.") boolean sysctlSet,
       @Arg(doc = "Whether a parameter that the kernel does not have is only written to the file.")
-          boolean ignoreerrors) {
+          boolean ignoreerrors)
+      implements StatesEffects {
 
     Spec {
       if (state == Presence.PRESENT && value.isEmpty()) {
@@ -101,6 +104,11 @@ public final class SysctlModule
       return sysctlFile.value().equals("/etc/sysctl.conf")
           || (sysctlFile.value().matches("/(etc|usr/lib|usr/local/lib|lib)/sysctl\\.d/[^/]+\\.conf")
               && (reload || sysctlSet || state == Presence.ABSENT));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the setting " + name + " from " + sysctlFile);
     }
   }
 

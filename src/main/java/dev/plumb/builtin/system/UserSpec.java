@@ -4,6 +4,8 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
@@ -93,7 +95,7 @@ record UserSpec(
     @Canonical.Added @Arg(doc = "The SELinux user of a new user.", example = "user_u")
         Optional<String> seuser,
     @Canonical.Added OtherSystems otherSystems)
-    implements ManagedPart.Source {
+    implements ManagedPart.Source, StatesEffects {
 
   /** The arguments for macOS, BSD and Solaris, which Ansible ignores on Linux too. */
   record OtherSystems(
@@ -191,5 +193,10 @@ record UserSpec(
     return (parts.isEmpty() ? Stream.of("account") : parts.stream())
         .map(part -> new ManagedPart(user, part, false))
         .toList();
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    UserEffects.state(this, effects);
   }
 }

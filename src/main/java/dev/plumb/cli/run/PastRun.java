@@ -7,6 +7,7 @@ import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.report.EffectSummary;
 import dev.plumb.report.EqualResults;
 import dev.plumb.report.RecordedEvents;
 import dev.plumb.report.ReviewOrder;
@@ -40,7 +41,9 @@ public final class PastRun {
         RunReports.open(
             options, check ? Mode.CHECK : Mode.APPLY, false, List.of(), time::get, environment)) {
       if (check) {
-        disruptions(events).forEach(reports::note);
+        EffectSummary effects = new EffectSummary();
+        events.forEach(effects::accept);
+        effects.paragraph().forEach(reports::note);
         declarations(events).forEach(reports::note);
       }
       for (RecordedEvents.Timed each : timeline) {
@@ -57,25 +60,6 @@ public final class PastRun {
     return events.stream()
         .filter(Event.TaskEnded.class::isInstance)
         .map(Event.TaskEnded.class::cast);
-  }
-
-  /** Returns what a reviewer must read first. */
-  private static List<String> disruptions(List<Event> events) {
-    List<String> lines = new ArrayList<>();
-    for (EqualResults.Group group :
-        ReviewOrder.of(
-            ended(events)
-                .map(Event.TaskEnded::result)
-                .filter(ReviewOrder::isDisruptive)
-                .toList())) {
-      lines.add(
-          "    " + HostLabel.of(group.hosts()) + group.arrow() + "  " + group.result().label());
-    }
-    if (!lines.isEmpty()) {
-      lines.addFirst("These tasks would restart, stop, remove or replace something:");
-      lines.add("");
-    }
-    return lines;
   }
 
   /**

@@ -18,6 +18,7 @@ import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.AnnotationReport;
 import dev.plumb.report.AnnotationReport.Style;
+import dev.plumb.report.EffectSummary;
 import dev.plumb.report.FileReport;
 import dev.plumb.report.GraphReport;
 import dev.plumb.report.HtmlReport;
@@ -256,6 +257,10 @@ final class RunReports implements EventSink, AutoCloseable {
     if (report instanceof AnsibleRecap recap
         && sinks.getFirst() instanceof TerminalReport terminal) {
       terminal.endWith(recap);
+    }
+    if (report instanceof EffectSummary effects
+        && sinks.getFirst() instanceof TerminalReport terminal) {
+      terminal.endWith(effects);
     }
     sinks.add(report);
   }

@@ -14,10 +14,12 @@ import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
+import dev.plumb.report.EffectSummary;
 import dev.plumb.tool.savedplan.PlanRunner;
 import dev.plumb.tool.savedplan.PlanUse;
 import dev.plumb.tool.savedplan.PlannedRun;
 import dev.plumb.value.HostName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -63,7 +65,9 @@ public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
       LiveInventory inventory,
       RunHooks hooks,
       List<EventSink> recorders) {
-    return runner.with(runner.hosts().forPlan()).run(playbooks, inventory, hooks, recorders);
+    List<EventSink> sinks = new ArrayList<>(recorders);
+    sinks.add(new EffectSummary());
+    return runner.with(runner.hosts().forPlan()).run(playbooks, inventory, hooks, sinks);
   }
 
   @Override

@@ -219,6 +219,7 @@ public final class EventPublisher {
     private Optional<HostName> writtenDelegate = Optional.empty();
     private Optional<String> writtenSubject = Optional.empty();
     private List<Change> possibleChanges = List.of();
+    private Optional<?> found = Optional.empty();
 
     private TaskEvents(
         TaskInstance instance,
@@ -241,6 +242,10 @@ public final class EventPublisher {
     void mayCall(ModuleCall<?, ?> call) {
       possibleCall = Optional.of(call);
       guard.mayCall(host.name(), redaction.apply(task), call);
+    }
+
+    void probed(Object state) {
+      found = Optional.of(state);
     }
 
     void mayMake(List<Change> changes) {
@@ -283,6 +288,7 @@ public final class EventPublisher {
       declaration = Optional.of(List.of());
       possibleCall = Optional.empty();
       mayMake(List.of());
+      found = Optional.empty();
       concerns(Optional.empty(), Optional.empty());
       endingCall.ifPresent(
           call ->
@@ -357,17 +363,20 @@ public final class EventPublisher {
     }
 
     private Optional<List<HostEffect>> effects(Outcome outcome, boolean hidden) {
-      List<Change> changes = outcome.changes().isEmpty() ? possibleChanges : outcome.changes();
+      boolean isUnknown = outcome.status() == Status.UNKNOWN;
+      // The changes of a preview lack their former values.
+      List<Change> changes = isUnknown ? possibleChanges : outcome.changes();
       return endingCall
           .or(() -> possibleCall)
-          .filter(_ -> outcome.status() == Status.CHANGED || outcome.status() == Status.UNKNOWN)
+          .filter(_ -> isUnknown || outcome.status() == Status.CHANGED)
           .flatMap(
               call ->
-                  StatesEffects.of(
-                          call.spec(), call::footprint, changes, outcome.status() == Status.CHANGED)
+                  StatesEffects.of(call.spec(), call::footprint, changes, found)
                       .map(
                           all ->
                               all.stream()
+                                  // changed_when can report a change that the module has not made.
+                                  .filter(_ -> isUnknown || !changes.isEmpty())
                                   .map(each -> shown(each, hidden || call.noLog()))
                                   .distinct()
                                   .toList()));

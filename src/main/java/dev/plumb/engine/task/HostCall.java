@@ -13,6 +13,7 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.DecoratedModule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
@@ -55,6 +56,7 @@ record HostCall<S extends Record, T>(
     }
     List<Diagnostic> warnings = task.context().preparer().inputs().takeWarnings();
     if (reading instanceof Reading.Observed<T>(T state)) {
+      task.outcomes().probed(innermost(module, state));
       DriftTracker applied = task.context().applied();
       if (applied.findsLeftovers()) {
         task.host()
@@ -166,5 +168,14 @@ record HostCall<S extends Record, T>(
 
   ProbedCall<S, T> probed(T state) {
     return new ProbedCall<>(module, call.spec(), state);
+  }
+
+  /** Returns a state as the module within the decorators has it. */
+  @SuppressWarnings("unchecked") // A decorator implements both interfaces for its own types.
+  private static Object innermost(TaskModule<?, ?> outer, Object state) {
+    return outer instanceof DecoratedModule<?, ?, ?> decorator
+        ? innermost(
+            decorator.inner(), ((DecoratedModule<?, Object, ?>) decorator).innerState(state))
+        : state;
   }
 }

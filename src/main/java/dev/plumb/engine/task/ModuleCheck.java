@@ -560,6 +560,7 @@ final class ModuleCheck<S extends Record, T> {
   /** Adds the changes that an unknown task probably makes. What they start from is not known. */
   private Outcome preview(Outcome unknown, Impact impact) {
     likely = Optional.of(impact);
+    task.outcomes().mayMake(impact.changes());
     return unknown.with(
         onHost.withFileTexts(impact.changes()).stream()
             .map(

@@ -274,7 +274,12 @@ public final class TaskOutcomes {
         : on.instance().sharedVariables();
   }
 
-  /** Notes the changes that the current item makes if an apply reaches it. */
+  /** Notes what the probe of the current item has found. */
+  void probed(Object state) {
+    events.probed(state);
+  }
+
+  /** Notes the changes that the current item probably makes, although its result is unknown. */
   void mayMake(List<Change> changes) {
     events.mayMake(changes);
   }

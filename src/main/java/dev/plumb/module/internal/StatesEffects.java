@@ -7,26 +7,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The spec of a built-in module, which states what its changes interrupt, destroy or permit. */
+/**
+ * The spec of a built-in module, which states what its changes interrupt, destroy or permit. The
+ * other built-in modules have only the effects of the files that they write.
+ */
 public interface StatesEffects {
 
+  /** Is called only for a call that changes something, or may do so. */
   void stateEffects(StatedEffects effects);
 
   /**
-   * Returns the effects of a call, or empty if its module does not state them.
+   * Returns the effects of a call, or empty if its module is not plumb's own.
    *
-   * @param isCertain whether these are all its changes. Otherwise they are a preview, and without
-   *     one the call may make any change that its arguments allow
+   * @param changes none if they are unknown
+   * @param found the result of the probe, if there is one
    */
   static Optional<List<HostEffect>> of(
-      Record spec, Supplier<Footprint> footprint, List<Change> changes, boolean isCertain) {
-    if (!(spec instanceof StatesEffects stating)) {
+      Record spec, Supplier<Footprint> footprint, List<Change> changes, Optional<?> found) {
+    StatedEffects effects = new StatedEffects(changes, found);
+    if (spec instanceof StatesEffects stating) {
+      stating.stateEffects(effects);
+    } else if (isBuiltIn(spec)) {
+      AccessFiles.state(footprint.get(), effects);
+    } else {
       return Optional.empty();
     }
-    StatedEffects effects = new StatedEffects(footprint, changes);
-    if (!isCertain || !changes.isEmpty()) {
-      stating.stateEffects(effects);
-    }
     return Optional.of(effects.all());
+  }
+
+  static boolean isBuiltIn(Record spec) {
+    return spec.getClass().getPackageName().startsWith("dev.plumb.builtin.");
   }
 }

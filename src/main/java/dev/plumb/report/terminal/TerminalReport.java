@@ -10,6 +10,7 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.report.AlreadyShown;
 import dev.plumb.report.DiagnosticPrinter;
+import dev.plumb.report.EffectSummary;
 import dev.plumb.report.EqualResults;
 import dev.plumb.report.RunSummary;
 import dev.plumb.report.TextStyle;
@@ -76,6 +77,7 @@ public final class TerminalReport implements EventSink {
 
   private int hostWidth;
   private Optional<AnsibleRecap> otherRecap = Optional.empty();
+  private Optional<EffectSummary> effects = Optional.empty();
 
   /**
    * Creates a report.
@@ -298,6 +300,7 @@ public final class TerminalReport implements EventSink {
     if (lastLineHasText || !lines.isEmpty()) {
       lines.add("");
     }
+    effects.ifPresent(summary -> lines.addAll(summary.paragraph()));
     Recap recap = new Recap(ended.hosts(), excused);
     if (otherRecap.isEmpty()) {
       lines.addAll(LeftoverLines.summary(briefLeftovers));
@@ -341,6 +344,11 @@ public final class TerminalReport implements EventSink {
     lastLineHasText = !lines.isEmpty() && !lines.getLast().isEmpty();
     failures.countLines(lines.size());
     screen.print(lines);
+  }
+
+  /** Prints effects before the recap. */
+  public void endWith(EffectSummary summary) {
+    effects = Optional.of(summary);
   }
 
   /** Replaces plumb's own recap. */

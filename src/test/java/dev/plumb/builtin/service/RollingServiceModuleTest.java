@@ -1,5 +1,8 @@
 package dev.plumb.builtin.service;
 
+import static dev.plumb.builtin.EffectsOfPlans.effects;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.plumb.builtin.service.RollingServiceModule.Spec;
 import dev.plumb.builtin.service.RollingServiceModule.State;
 import dev.plumb.host.systemd.ServiceState;
@@ -79,5 +82,31 @@ class RollingServiceModuleTest {
         .plan()
         .isBlocked("Unit not found")
         .fixableByEarlierTask();
+  }
+
+  @Test
+  void statesARestartButNoStart() {
+    Spec spec = services.read(ARGS);
+
+    assertThat(
+            effects(
+                spec,
+                services
+                    .scenario()
+                    .host("a", ARGS, state("active", true, true))
+                    .plan()
+                    .rounds()
+                    .getFirst()))
+        .containsExactly("restarts web");
+    assertThat(
+            effects(
+                spec,
+                services
+                    .scenario()
+                    .host("a", ARGS, state("inactive", false, false))
+                    .plan()
+                    .rounds()
+                    .getFirst()))
+        .isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.system;
 
+import static dev.plumb.builtin.EffectsOfPlans.effects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.system.AuthorizedKeyModule.Found;
@@ -91,5 +92,16 @@ class AuthorizedKeyModuleTest {
     Plan<Found> plan = keys.plan(spec, LocalModuleRunner.probe(keys, spec)).plan();
 
     assertThat(((Plan.Needed<Found>) plan).expected().keys().utf8()).isEqualTo("ssh-rsa BBBB\n");
+  }
+
+  @Test
+  void statesTheKeysThatComeAndGo() {
+    String only = "{user: u, key: ssh-rsa AAAA ann, exclusive: true}";
+
+    assertThat(effects(keys, only, found(true, "ssh-rsa BBBB bob\n")))
+        .containsExactly("gives u the SSH key ann", "removes the SSH key bob of u");
+    assertThat(effects(keys, only, found(true, "ssh-rsa AAAA ann\nssh-rsa BBBB bob\n")))
+        .containsExactly("removes the SSH key bob of u");
+    assertThat(effects(keys, only, found(true, "ssh-rsa AAAA other comment\n"))).isEmpty();
   }
 }

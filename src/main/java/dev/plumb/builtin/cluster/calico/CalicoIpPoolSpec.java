@@ -1,9 +1,12 @@
 package dev.plumb.builtin.cluster.calico;
 
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.IpNetwork;
 import dev.plumb.value.RemotePath;
@@ -65,7 +68,7 @@ record CalicoIpPoolSpec(
                 "Further pools to keep, each with cidr and optionally ipip, nat_outgoing and disabled. \"only\" does not remove them.",
             example = "[{cidr: 198.51.100.0/24, nat_outgoing: true}]")
         List<FurtherPool> others)
-    implements ManagedPart.Source {
+    implements ManagedPart.Source, StatesEffects {
 
   enum Ipip {
     NEVER,
@@ -147,5 +150,13 @@ record CalicoIpPoolSpec(
                     Resource.of("Calico pools"), only ? "" : "pool/" + pool.name(), true))
         .distinct()
         .toList();
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.removesIf(state == Presence.ABSENT && !effects.areKnown(), "Calico's pool " + cidr);
+    effects
+        .changes(change -> change.after().equals("absent"))
+        .forEach(change -> effects.add(HostEffect.Kind.REMOVE, "Calico's " + change.property()));
   }
 }

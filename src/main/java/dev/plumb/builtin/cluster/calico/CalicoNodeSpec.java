@@ -1,7 +1,10 @@
 package dev.plumb.builtin.cluster.calico;
 
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.IpNetwork;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
@@ -101,7 +104,8 @@ record CalicoNodeSpec(
                     + " removed.",
             example = "present",
             defaultValue = "present")
-        Presence state) {
+        Presence state)
+    implements StatesEffects {
 
   enum Backend {
     BIRD,
@@ -186,5 +190,21 @@ record CalicoNodeSpec(
   private static IllegalArgumentException invalid(String arg, String what, String given) {
     return new IllegalArgumentException(
         "must have %s as \"%s\", but was given \"%s\"".formatted(what, arg, given));
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    if (state == Presence.ABSENT) {
+      effects.add(HostEffect.Kind.REMOVE, "Calico's node");
+    } else {
+      // Each other change starts a new container.
+      effects.addIf(
+          !effects.areKnown()
+              || !effects.has(
+                  change ->
+                      change.property().equals("container") && change.before().equals("absent")),
+          HostEffect.Kind.REPLACE,
+          "container " + NodeContainer.NAME);
+    }
   }
 }

@@ -1,7 +1,10 @@
 package dev.plumb.builtin.cluster.etcd;
 
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -116,7 +119,8 @@ record EtcdSpec(
             doc = "Directory of the backups that precede each removal of a member.",
             example = "/var/backups/etcd",
             defaultValue = "/var/backups/etcd")
-        RemotePath backupDir) {
+        RemotePath backupDir)
+    implements StatesEffects {
 
   EtcdSpec {
     if (peerUrls.isEmpty() || clientUrls.isEmpty()) {
@@ -282,5 +286,31 @@ record EtcdSpec(
         acceptDataLoss,
         patience,
         backupDir);
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    boolean stays = state == Presence.PRESENT;
+    effects.addIf(
+        stays
+            && (effects.has("up to date")
+                || effects.sets("running", "restarted")
+                || effects.sets("running", "as a single member")),
+        HostEffect.Kind.RESTART,
+        unit);
+    effects.addIf(
+        (!stays || effects.areKnown()) && effects.sets("running", "no"),
+        HostEffect.Kind.STOP,
+        unit);
+    effects.addIf(
+        (!stays || effects.areKnown()) && effects.sets("enabled", "no"),
+        HostEffect.Kind.DISABLE,
+        unit);
+    effects.removesIf(
+        (!stays || effects.areKnown()) && effects.has("data"), "the data in " + dataDir);
+    effects
+        .changes(
+            change -> change.property().startsWith("member ") && change.after().equals("absent"))
+        .forEach(change -> effects.add(HostEffect.Kind.REMOVE, "etcd " + change.property()));
   }
 }

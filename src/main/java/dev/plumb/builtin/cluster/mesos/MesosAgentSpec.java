@@ -2,6 +2,8 @@ package dev.plumb.builtin.cluster.mesos;
 
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
@@ -66,7 +68,8 @@ record MesosAgentSpec(
             doc = "How long to wait until the agent is registered.",
             example = "60",
             defaultValue = "60")
-        Duration patience) {
+        Duration patience)
+    implements StatesEffects {
 
   MesosAgentSpec {
     resources = resources.filter(text -> !text.isBlank());
@@ -108,5 +111,10 @@ record MesosAgentSpec(
 
   RemotePath latestLink() {
     return RemotePath.of(workDir + "/meta/slaves/latest");
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.restartsRolling(unit.value());
   }
 }

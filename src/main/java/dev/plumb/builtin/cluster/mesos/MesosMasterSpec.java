@@ -2,6 +2,8 @@ package dev.plumb.builtin.cluster.mesos;
 
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
@@ -69,7 +71,8 @@ record MesosMasterSpec(
                 "Whether the number of masters may be even. With two, each restart interrupts the service.")
         boolean allowEven,
     @Arg(doc = "How long to wait until the master is healthy.", example = "60", defaultValue = "60")
-        Duration patience) {
+        Duration patience)
+    implements StatesEffects {
 
   MesosMasterSpec {
     if (!zk.matches("zk://[^\\s/]+/\\S+")) {
@@ -111,5 +114,10 @@ record MesosMasterSpec(
 
   MesosApi api() {
     return new MesosApi(ip + ":" + port, loginFile);
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.restartsRolling(unit.value());
   }
 }

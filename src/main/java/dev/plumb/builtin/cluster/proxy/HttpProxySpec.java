@@ -1,6 +1,9 @@
 package dev.plumb.builtin.cluster.proxy;
 
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
 import java.time.Duration;
@@ -41,7 +44,8 @@ record HttpProxySpec(
             doc = "How long to wait for an answer of a proxy that just started.",
             example = "30",
             defaultValue = "30")
-        Duration patience) {
+        Duration patience)
+    implements StatesEffects {
 
   HttpProxySpec {
     Map<String, String> all = new TreeMap<>();
@@ -88,5 +92,12 @@ record HttpProxySpec(
   /** Returns the path in the proxy's form: with a leading and no trailing slash. */
   private static String normalized(String path) {
     return "/" + path.replaceAll("^/+|/+$", "");
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects
+        .changes(change -> change.after().equals("absent"))
+        .forEach(change -> effects.add(HostEffect.Kind.REMOVE, "the proxy's " + change.property()));
   }
 }

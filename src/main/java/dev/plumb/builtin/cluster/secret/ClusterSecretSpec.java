@@ -1,6 +1,9 @@
 package dev.plumb.builtin.cluster.secret;
 
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import java.util.List;
@@ -29,7 +32,8 @@ record ClusterSecretSpec(
                     + " Then only the mode of its directory protects it.",
             example = "true",
             defaultValue = "false")
-        boolean readable) {
+        boolean readable)
+    implements StatesEffects {
 
   ClusterSecretSpec {
     value = value.filter(secret -> !secret.reveal().isEmpty());
@@ -41,5 +45,13 @@ record ClusterSecretSpec(
 
   String mode() {
     return readable ? "644" : "600";
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.addIf(
+        effects.areKnown() && effects.has(change -> change.before().equals("different")),
+        HostEffect.Kind.REPLACE,
+        "the secret " + path);
   }
 }

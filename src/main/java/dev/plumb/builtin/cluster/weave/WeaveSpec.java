@@ -1,7 +1,11 @@
 package dev.plumb.builtin.cluster.weave;
 
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.remote.Step;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import java.time.Duration;
@@ -66,7 +70,8 @@ record WeaveSpec(
                     + " containers use some.",
             example = "present",
             defaultValue = "present")
-        Presence state) {
+        Presence state)
+    implements StatesEffects {
 
   private static final String CIDR = "[0-9]{1,3}(\\.[0-9]{1,3}){3}/[0-9]{1,2}";
 
@@ -109,5 +114,20 @@ record WeaveSpec(
 
   String subnet() {
     return ipallocDefaultSubnet.orElse(ipallocRange);
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    if (state == Presence.ABSENT) {
+      effects.add(HostEffect.Kind.REMOVE, "Weave's router");
+    } else {
+      Step stop = WeaveSteps.stop(this);
+      // A router that is down is stopped too, before its launch.
+      effects.addIf(
+          effects.has(
+              change -> change.steps().contains(stop) && !change.property().equals("router")),
+          HostEffect.Kind.RESTART,
+          "Weave's router");
+    }
   }
 }

@@ -2,6 +2,8 @@ package dev.plumb.builtin.cluster.zookeeper;
 
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
@@ -54,7 +56,8 @@ record ZookeeperSpec(
                 "Whether the number of servers may be even. With two, each restart interrupts the service.")
         boolean allowEven,
     @Arg(doc = "How long to wait until the server serves.", example = "60", defaultValue = "60")
-        Duration patience) {
+        Duration patience)
+    implements StatesEffects {
 
   /** One server of the ensemble. */
   record Server(int id, String address) {
@@ -128,5 +131,11 @@ record ZookeeperSpec(
             .map(e -> e.getKey() + "=" + e.getValue() + "\n")
             .collect(Collectors.joining("", "# Written by plumb.\n", ""));
     return Map.of(config, text, myid(), id + "\n");
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.restartsRolling(unit.value());
+    effects.removesIf(effects.areKnown() && effects.has("data"), "the damaged data in " + dataDir);
   }
 }

@@ -3,6 +3,8 @@ package dev.plumb.builtin.docker.compose;
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.FetchesNewest;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
@@ -89,7 +91,7 @@ record ComposeSpec(
             example = "false")
         Optional<Boolean> ignoreBuildEvents,
     @Canonical.Added DockerClient client)
-    implements DockerClient.Owner, FetchesNewest {
+    implements DockerClient.Owner, FetchesNewest, StatesEffects {
 
   enum State {
     PRESENT,
@@ -193,5 +195,10 @@ record ComposeSpec(
         .option("--timeout", timeout)
         .build()
         .words();
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    ComposeEffects.state(this, effects);
   }
 }

@@ -4,6 +4,8 @@ import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -98,7 +100,7 @@ record ContainerSpec(
     @Canonical.Added Language language,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
-    implements DockerClient.Owner {
+    implements DockerClient.Owner, StatesEffects {
 
   enum State {
     STARTED,
@@ -200,5 +202,10 @@ record ContainerSpec(
   /** Returns the image with its tag, if the task declares one. */
   Optional<String> imageName() {
     return image.map(name -> name.withTag("latest").value());
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    ContainerEffects.state(this, effects);
   }
 }

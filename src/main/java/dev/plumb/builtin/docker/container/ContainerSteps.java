@@ -187,7 +187,7 @@ final class ContainerSteps {
         Duration.ofSeconds(1));
   }
 
-  private String temporaryName() {
+  String temporaryName() {
     return spec.name() + ".plumb-new";
   }
 

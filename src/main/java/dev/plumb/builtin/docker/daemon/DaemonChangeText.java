@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** Texts for changes of dockerd. */
 final class DaemonChangeText {
 
+  static final String RELOADED = "reloaded without a restart";
+
   private DaemonChangeText() {}
 
   /** Returns a setting's value as text. */

@@ -187,7 +187,7 @@ final class DaemonPlanner {
             Change.of(
                 "dockerd",
                 DaemonChangeText.running(running),
-                reload ? "reloaded without a restart" : DaemonChangeText.restarted(running),
+                reload ? DaemonChangeText.RELOADED : DaemonChangeText.restarted(running),
                 reload ? new Step[] {DaemonSteps.reload(spec.configFile())} : restart(running)));
       }
     }

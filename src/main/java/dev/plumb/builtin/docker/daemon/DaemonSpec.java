@@ -1,11 +1,16 @@
 package dev.plumb.builtin.docker.daemon;
 
+import dev.plumb.change.Change;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The arguments of module {@code docker_daemon}. */
@@ -34,7 +39,8 @@ record DaemonSpec(
             doc =
                 "Whether a host in a swarm leaves it by force, which ends everything that the swarm"
                     + " runs on the host. A swarm and a cluster store exclude each other.")
-        boolean leaveSwarm) {
+        boolean leaveSwarm)
+    implements StatesEffects {
 
   DaemonSpec {
     settings.orElse(Map.of()).forEach((key, value) -> checkKind("settings", key, value));
@@ -95,5 +101,16 @@ record DaemonSpec(
         .flatMap(Optional::stream)
         .flatMap(map -> Optional.ofNullable(map.get(key)).stream())
         .findFirst();
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    Predicate<Change> reload = change -> change.after().equals(DaemonChangeText.RELOADED);
+    effects.addIf(
+        effects.has(change -> change.property().equals("dockerd") && !reload.test(change)),
+        HostEffect.Kind.RESTART,
+        "dockerd");
+    effects.addIf(effects.areKnown() && effects.has(reload), HostEffect.Kind.RELOAD, "dockerd");
+    effects.removesIf(leaveSwarm && effects.sets("swarm", "left"), "the node from its swarm");
   }
 }

@@ -6,6 +6,8 @@ import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
@@ -76,7 +78,7 @@ record ImageSpec(
         Optional<Pull> pull,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
-    implements DockerClient.Owner, ManagedPart.Source {
+    implements DockerClient.Owner, ManagedPart.Source, StatesEffects {
 
   /** The argument {@code pull}. */
   record Pull(@Arg(doc = "The platform.", example = "linux/arm64") Optional<String> platform) {}
@@ -162,5 +164,10 @@ record ImageSpec(
   @Override
   public List<ManagedPart> managed() {
     return List.of(ManagedPart.whole("image", name + ":" + tag));
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.removesIf(state == Presence.ABSENT, "image " + image());
   }
 }

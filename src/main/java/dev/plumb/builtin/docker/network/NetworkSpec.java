@@ -1,9 +1,13 @@
 package dev.plumb.builtin.docker.network;
 
 import dev.plumb.builtin.docker.DockerClient;
+import dev.plumb.change.Change;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -96,7 +100,7 @@ record NetworkSpec(
         boolean force,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
-    implements DockerClient.Owner, ManagedPart.Source {
+    implements DockerClient.Owner, ManagedPart.Source, StatesEffects {
 
   NetworkSpec {
     ipamConfig = List.copyOf(ipamConfig);
@@ -145,5 +149,23 @@ record NetworkSpec(
   @Override
   public List<ManagedPart> managed() {
     return List.of(ManagedPart.whole("docker network", name));
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    String network = "docker network " + name.value();
+    effects.removesIf(state == Presence.ABSENT, network);
+    effects.addIf(
+        state == Presence.PRESENT
+            && (allowRecreate || force)
+            && effects.sets("network", "recreated"),
+        HostEffect.Kind.REPLACE,
+        network);
+    effects
+        .changes(change -> change.after().equals("disconnected"))
+        .map(Change::property)
+        .filter(user -> state == Presence.PRESENT && !effects.sets(user, "connected"))
+        .forEach(
+            user -> effects.add(HostEffect.Kind.REMOVE, "container " + user + " from " + network));
   }
 }

@@ -19,6 +19,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -68,7 +70,7 @@ public final class DockerLoginModule
       @Canonical.Added DockerClient.Unused unused,
       @Canonical.Added DockerClient client,
       @Canonical.Added Language language)
-      implements DockerClient.Owner {
+      implements DockerClient.Owner, StatesEffects {
 
     Spec {
       if (!registryUrl.matches("(https?://)?[\\w.-]+(:\\d+)?(/[\\w./-]*)?")) {
@@ -101,6 +103,11 @@ public final class DockerLoginModule
               .add("login", "--username", username.orElseThrow(), "--password-stdin", registry())
               .build()
               .withInput(Bytes.utf8(password.orElseThrow().reveal())));
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "the login to " + registryUrl);
     }
   }
 

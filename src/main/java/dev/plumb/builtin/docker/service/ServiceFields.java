@@ -161,6 +161,13 @@ final class ServiceFields {
         each(spec.configs(), one -> one.reference(ids)));
   }
 
+  /** Returns whether a change of a property leaves the running containers of a service alone. */
+  static boolean keepsTasks(String property) {
+    // The last one only accompanies other changes.
+    return property.matches(
+        "service|labels|replicas|(update|rollback)_config\\..*|settings that .*");
+  }
+
   private void scheduling(SwarmServiceSpec spec) {
     add("labels", "Labels", spec.labels());
     add(

@@ -16,9 +16,12 @@ import dev.plumb.builtin.docker.service.ServiceOptions.Update;
 import dev.plumb.builtin.docker.service.StoredFile.ConfigUse;
 import dev.plumb.builtin.docker.service.StoredFile.SecretUse;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -154,7 +157,7 @@ record SwarmServiceSpec(
     @Canonical.Added @Canonical.Omitted Language language,
     EngineApi api,
     DockerClient client)
-    implements DockerClient.Owner, ManagedPart.Source {
+    implements DockerClient.Owner, ManagedPart.Source, StatesEffects {
 
   enum Mode {
     REPLICATED,
@@ -213,5 +216,19 @@ record SwarmServiceSpec(
   @Override
   public List<ManagedPart> managed() {
     return List.of(ManagedPart.whole("swarm service", name));
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    String service = "swarm service " + name;
+    if (state == Presence.ABSENT) {
+      effects.add(HostEffect.Kind.REMOVE, service);
+    } else if (effects.has(change -> !ServiceFields.keepsTasks(change.property()))) {
+      effects.add(HostEffect.Kind.REPLACE, "the containers of " + service);
+    }
+    effects.addIf(
+        state == Presence.PRESENT && replicas == 0 && effects.has("replicas"),
+        HostEffect.Kind.STOP,
+        service);
   }
 }

@@ -3,7 +3,10 @@ package dev.plumb.builtin.docker.swarm;
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Secret;
@@ -98,7 +101,7 @@ record SwarmSpec(
     SwarmSettings settings,
     EngineApi api,
     DockerClient client)
-    implements DockerClient.Owner {
+    implements DockerClient.Owner, StatesEffects {
 
   enum State {
     PRESENT,
@@ -143,5 +146,23 @@ record SwarmSpec(
   /** Returns the role of a new node. */
   NodeRole newRole() {
     return role.orElse(NodeRole.MANAGER);
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects.removesIf(
+        (state == State.ABSENT || effects.areKnown()) && effects.sets("swarm", "left"),
+        "the node from its swarm");
+    effects
+        .changes(change -> change.after().equals("removed"))
+        .forEach(change -> effects.add(HostEffect.Kind.REMOVE, "the " + change.property()));
+    effects
+        .changes(change -> change.after().equals("rotated"))
+        .forEach(
+            change -> effects.add(HostEffect.Kind.REPLACE, "the swarm's " + change.property()));
+    effects.addIf(
+        effects.areKnown() && (effects.has("quorum") || effects.sets("swarm", "renewed")),
+        HostEffect.Kind.REPLACE,
+        "the swarm's managers");
   }
 }

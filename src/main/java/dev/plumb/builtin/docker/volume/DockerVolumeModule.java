@@ -4,6 +4,7 @@ import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.effect.HostEffect;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.language.dialect.AnsibleRule;
@@ -14,6 +15,8 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -56,7 +59,7 @@ public final class DockerVolumeModule
       @Canonical.Added Language language,
       @Canonical.Added DockerClient.Unused unused,
       @Canonical.Added DockerClient client)
-      implements DockerClient.Owner {
+      implements DockerClient.Owner, StatesEffects {
 
     Spec {
       if (!name.matches("[a-zA-Z0-9][\\w.-]*")) {
@@ -74,6 +77,17 @@ public final class DockerVolumeModule
 
     private Volume volume() {
       return new Volume(driver, driverOptions, labels);
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesIf(state == Presence.ABSENT, "volume " + name);
+      effects.addIf(
+          state == Presence.PRESENT
+              && recreate != Recreation.NEVER
+              && effects.sets("volume", "new"),
+          HostEffect.Kind.REPLACE,
+          "volume " + name + " by an empty one");
     }
   }
 

@@ -14,6 +14,8 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -79,7 +81,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
           Optional<String> chdir,
       @Canonical.Added @Arg(doc = "Whether pip can change a Python that the distribution manages.")
           boolean breakSystemPackages)
-      implements FetchesNewest {
+      implements FetchesNewest, StatesEffects {
 
     Spec {
       name = name.map(Spec::withLimits);
@@ -135,6 +137,12 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
 
     String pip() {
       return virtualenv.map(path -> path + "/bin/pip").or(() -> executable).orElse("");
+    }
+
+    @Override
+    public void stateEffects(StatedEffects effects) {
+      effects.removesEach(
+          "Python package", state == State.ABSENT ? name.orElse(List.of()) : List.of());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.compose;
 
+import static dev.plumb.builtin.EffectsOfPlans.effects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.docker.compose.ComposeProject.Container;
@@ -242,5 +243,17 @@ class DockerComposeModuleTest {
                         "{project_src: /a, services: [web], build: always, ignore_build_events: false}"),
                     project(WEB)))
         .isInstanceOf(Plan.Needed.class);
+  }
+
+  @Test
+  void statesWhichServicesAreReplacedAndRemoved() {
+    Known outdated =
+        project(new Container("1", "web", "old", "Up"), JOB, new Container("3", "gone", "c", "Up"));
+
+    assertThat(effects(compose, "{project_src: /web, remove_orphans: true}", outdated))
+        .containsExactly(
+            "removes service gone of compose project /web",
+            "replaces service web of compose project /web");
+    assertThat(effects(compose, "project_src: /web", project())).isEmpty();
   }
 }

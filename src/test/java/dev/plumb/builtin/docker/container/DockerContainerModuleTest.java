@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.container;
 
+import static dev.plumb.builtin.EffectsOfPlans.effects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.docker.container.ContainerState.ImageDefaults;
@@ -736,5 +737,27 @@ class DockerContainerModuleTest {
                 new TreeSet<>(),
                 Optional.of(new ImageDefaults(ID, labelled))))
         .isBlocked("Labels cannot be removed");
+  }
+
+  @Test
+  void statesAReplacementButNoUpdateInPlace() {
+    String web = "name: web\nimage: app:1\n";
+    Present old =
+        new Present(
+            true,
+            "",
+            "sha256:old",
+            "app:1",
+            made("").fields(),
+            made("").recordedFields(),
+            Optional.of(IMAGE));
+
+    assertThat(effects(container, web, old)).containsExactly("replaces container web");
+    assertThat(effects(container, web + "restart_policy: always", made(""))).isEmpty();
+    assertThat(effects(container, web, ABSENT)).isEmpty();
+    assertThat(effects(container, web + "state: stopped", made("")))
+        .containsExactly("stops container web");
+    assertThat(effects(container, web + "ports: ['80:80', '81:81']", made("ports: ['80:80']")))
+        .containsExactly("replaces container web", "opens port 81:81 of container web");
   }
 }

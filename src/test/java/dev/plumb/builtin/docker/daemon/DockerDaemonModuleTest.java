@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.daemon;
 
+import static dev.plumb.builtin.EffectsOfPlans.effects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.docker.daemon.DaemonState.DaemonProcess;
@@ -7,6 +8,7 @@ import dev.plumb.builtin.docker.daemon.DaemonState.Installed;
 import dev.plumb.module.ClusterHarness;
 import dev.plumb.state.Reading;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -590,6 +592,18 @@ class DockerDaemonModuleTest {
 
       assertThat(unit.words())
           .containsExactly("/usr/bin/dockerd", "--label=a b", "--label", "x%y$z", "--mtu", "1400");
+    }
+  }
+
+  @Test
+  void statesARestartWithContainersAndAReload() {
+    for (var each :
+        Map.of("mtu: 1400", "restarts dockerd", "max-concurrent-downloads: 7", "reloads dockerd")
+            .entrySet()) {
+      String yaml = settings(each.getKey());
+      assertThat(
+              effects(daemon.read(yaml), plan(yaml, DaemonFixture.running()).rounds().getFirst()))
+          .containsExactly(each.getValue());
     }
   }
 }

@@ -1,6 +1,9 @@
 package dev.plumb.builtin.cluster.etcd.tls;
 
+import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.StatedEffects;
+import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
 import java.util.List;
@@ -44,7 +47,8 @@ record CertificatesSpec(
             doc =
                 "Whether a CA may be created although a member with data used another one, which"
                     + " no member's host has any more. All members must be stopped.")
-        boolean allowNewCa) {
+        boolean allowNewCa)
+    implements StatesEffects {
 
   CertificatesSpec {
     for (String address : addresses) {
@@ -72,5 +76,16 @@ record CertificatesSpec(
   /** Returns the name of the member's files, without their suffix. */
   String memberFiles() {
     return "member-" + unit;
+  }
+
+  @Override
+  public void stateEffects(StatedEffects effects) {
+    effects
+        .changes(
+            change ->
+                (change.property().equals("CA") || change.after().equals("issued"))
+                    && !change.before().matches("absent|without its key"))
+        .forEach(
+            change -> effects.add(HostEffect.Kind.REPLACE, change.property() + " in " + directory));
   }
 }
