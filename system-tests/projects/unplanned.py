@@ -93,7 +93,7 @@ class Audit:
         for change in changes:
             if not any(self._explains(task, change) for task in self.tasks if task.listed or task.is_included_blindly):
                 during = [f'"{task.name}", which the plan ' + ("lists" if task.listed else "does not list") for task in self.tasks if task.ran_in(change.spans)]
-                yield "unplanned", f"{change} " + (f"during {during[0]}" if during else "outside of all tasks")
+                yield "unplanned", f"{change} " + (f"during {' or '.join(during)}" if during else "outside of all tasks")
 
     def _explains(self, task: Task, change: Change) -> bool:
         paths = {each for result in task.listed for path in paths_of(result) for each in (path, self.targets[path])}
