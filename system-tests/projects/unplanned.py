@@ -57,7 +57,7 @@ class Task:
 def paths_of(result: Result) -> set[str]:
     """Returns the path of a result, and the files that it names below it."""
     arguments = dict(re.findall(r"(?m)^  (\w+): (.*)", result.get("declared", "")))
-    top = arguments.get("path") or arguments.get("dest") or result.get("subject", "")
+    top = str(arguments.get("path") or arguments.get("dest") or result.get("subject", ""))
     if _module(result) not in OF_FILES or not top.startswith("/"):
         return set()
     below = ["", posixpath.basename(arguments.get("src", "")), *(change["property"].rpartition(" ")[0] for change in result["changes"])]
