@@ -14,6 +14,9 @@ public record ValidationResult(HostName host, String validator, Kind result, Str
   /** The summary of the problem of a task whose files are rejected. */
   public static final String FAILURE = "Validation failed";
 
+  /** The summary of the warning about files that no validator could judge. */
+  public static final String OMISSION = "Not validated";
+
   /** Only {@link #FAILED} fails a check. */
   public enum Kind {
     PASSED,

@@ -70,7 +70,7 @@ final class ValidationReport {
           .events()
           .warn(
               Diagnostic.warning(
-                  "Not validated",
+                  ValidationResult.OMISSION,
                   source.task().task().location().place().withoutText(),
                   (source.hidden() ? HIDDEN : verdict.title()) + ": " + reason));
     }

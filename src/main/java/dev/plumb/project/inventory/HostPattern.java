@@ -89,6 +89,7 @@ final class HostPattern {
     if (in.isEmpty()) {
       reportNoMatch(
           ProblemKind.PLAY_WITHOUT_HOSTS.summary(),
+          pattern,
           "No host in the inventory matches the pattern \"" + pattern + "\".");
     }
     return List.copyOf(in);
@@ -215,6 +216,7 @@ final class HostPattern {
     String within = term.equals(pattern) ? "" : ", which the pattern \"" + pattern + "\" refers to";
     reportNoMatch(
         ProblemKind.NO_HOST_MATCHES,
+        term,
         "The inventory has no host or group \"%s\"%s. Its groups are %s.%s"
             .formatted(
                 term,
@@ -223,9 +225,10 @@ final class HostPattern {
                 DidYouMean.suggestion(term, known)));
   }
 
-  private void reportNoMatch(String summary, String detail) {
+  /** The context of the warning is the name or pattern, by which reports fold such warnings. */
+  private void reportNoMatch(String summary, String unmatched, String detail) {
     warnings
         .orElseThrow(() -> new BadInputException("No host matches", place, detail))
-        .accept(Diagnostic.warning(summary, place, detail));
+        .accept(Diagnostic.warning(summary, place, detail).withContext('"' + unmatched + '"'));
   }
 }

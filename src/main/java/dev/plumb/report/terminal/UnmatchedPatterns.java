@@ -6,25 +6,21 @@ import dev.plumb.value.Redaction;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The warnings of host patterns that match nothing, which are usual with a small inventory. */
 final class UnmatchedPatterns {
-
-  private static final Pattern NAME = Pattern.compile("\"[^\"]*\"");
 
   private final Map<String, String> names = new LinkedHashMap<>();
 
   /** Returns whether a warning is one of them. */
   boolean add(Diagnostic warning) {
-    Matcher name = NAME.matcher(warning.detail());
-    if (!ProblemKind.isUnmatchedPattern(warning) || !name.find()) {
+    String name = warning.context();
+    if (!ProblemKind.isUnmatchedPattern(warning) || name.isEmpty()) {
       return false;
     }
     // A further line suggests a similar name.
     String hint = warning.detail().lines().skip(1).findFirst().map(line -> "; " + line).orElse("");
-    names.putIfAbsent(name.group(), name.group() + " (" + warning.place() + hint + ")");
+    names.putIfAbsent(name, name + " (" + warning.place() + hint + ")");
     return true;
   }
 

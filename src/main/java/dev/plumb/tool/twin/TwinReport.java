@@ -88,7 +88,7 @@ public final class TwinReport {
         .filter(each -> each.result() != ValidationResult.Kind.NOT_VALIDATED)
         .forEach(validations::add);
     plan.warnings().stream()
-        .filter(warning -> !warning.summary().equals("Not validated"))
+        .filter(warning -> !warning.summary().equals(ValidationResult.OMISSION))
         .forEach(warnings::add);
   }
 

@@ -481,9 +481,7 @@ class PlansTest {
     plan();
     out.reset();
     plumb("plan", "show", file("plan"), "--report", "github=" + file("annotations"));
-    assertThat(output())
-        .startsWith(
-            "These tasks would restart, stop, remove or replace something:\n    a, b  removal\n\n");
+    assertThat(output()).matches("(?s)An apply:\n    removes \\S*old on 2 hosts \\(a, b\\)\n\n.*");
     assertThat(Files.readAllLines(folder.resolve("annotations")).getFirst()).contains("removal");
   }
 
