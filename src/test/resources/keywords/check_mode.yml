@@ -7,10 +7,10 @@
     - debug: {msg: "made: ${found.stat.exists}"}
 # It says:
 # Play "a" on a
-# changed      a  file  [file playbook.yml:3:7]
+# changed      a  file TMP/d  [file playbook.yml:3:7]
 #     state: absent -> directory (pending)
 #     mode: absent -> 0755 (pending)
-# ok           a  stat  [stat playbook.yml:5:7]
+# ok           a  stat TMP/d  [stat playbook.yml:5:7]
 # ok           a  debug  [debug playbook.yml:7:7]
 #     made: false
 #

@@ -7,7 +7,7 @@
     - debug: {msg: "${hostvars['b'].ansible_system!'nothing known of b'}"}
 # It says:
 # Play "a" on a
-# ok           a  setup  [setup playbook.yml:4:7]
+# ok           a -> b  setup  [setup playbook.yml:4:7]
 # ok           a  debug  [debug playbook.yml:7:7]
 #     Linux
 #

@@ -4,7 +4,7 @@
       delegate_to: a
 # It says:
 # Play "z" on z
-# changed      z  command  [command playbook.yml:3:7]
+# changed      z -> a  command  [command playbook.yml:3:7]
 #     command: not run -> run
 #
 # Applied in N s: 1 host changed.

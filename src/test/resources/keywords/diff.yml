@@ -4,7 +4,7 @@
       diff: false
 # It says:
 # Play "a" on a
-# changed      a  copy  [copy playbook.yml:3:7]
+# changed      a  copy TMP/f  [copy playbook.yml:3:7]
 #     content: absent -> sha256:b9e68e1bea3e
 #     mode: absent -> 0644
 #

@@ -6,7 +6,7 @@
 # It says:
 # Play "a" on a
 # ok           a  a role (item greeter)  [include_role playbook.yml:3:7]
-# ok           a  debug  [debug src/test/resources/keywords/roles/greeter/tasks/main.yml:1:3]
+# ok           a  debug (included for greeter)  [debug src/test/resources/keywords/roles/greeter/tasks/main.yml:1:3]
 #     hello from greeter
 #
 # Applied in N s: 1 host in sync.

@@ -8,13 +8,13 @@
 # Play "a" on a
 # ok           a  more (item x)  [include_tasks playbook.yml:3:7]
 # ok           a  more (item y)  [include_tasks playbook.yml:3:7]
-# ok           a  debug  [debug src/test/resources/keywords/more.yml:1:3]
+# ok           a  debug (included for x)  [debug src/test/resources/keywords/more.yml:1:3]
 #     more for x
-# ok           a  debug  [debug src/test/resources/keywords/more.yml:2:3]
+# ok           a  debug (included for x)  [debug src/test/resources/keywords/more.yml:2:3]
 #     and more
-# ok           a  debug  [debug src/test/resources/keywords/more.yml:1:3]
+# ok           a  debug (included for y)  [debug src/test/resources/keywords/more.yml:1:3]
 #     more for y
-# ok           a  debug  [debug src/test/resources/keywords/more.yml:2:3]
+# ok           a  debug (included for y)  [debug src/test/resources/keywords/more.yml:2:3]
 #     and more
 #
 # Applied in N s: 1 host in sync.

@@ -4,7 +4,7 @@
       local_action: command echo hello
 # It says:
 # Play "z" on z
-# changed      z  greeting  [command playbook.yml:3:7]
+# changed      z -> localhost  greeting  [command playbook.yml:3:7]
 #     command: not run -> run
 #
 # Applied in N s: 1 host changed.

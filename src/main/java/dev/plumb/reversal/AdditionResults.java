@@ -6,6 +6,8 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.Origin;
+import dev.plumb.engine.event.ResultCause;
+import dev.plumb.engine.event.ResultScope;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.leftover.Candidate;
@@ -130,6 +132,13 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
         Optional.empty(),
         Excuse.NONE,
         false,
-        Map.of());
+        Map.of(),
+        Optional.empty(),
+        false,
+        Optional.empty(),
+        ResultScope.NONE,
+        // Only a prune removes them.
+        Optional.of(List.of()),
+        Optional.of(ResultCause.of(ResultCause.Kind.OTHER)).filter(_ -> status == Status.UNKNOWN));
   }
 }

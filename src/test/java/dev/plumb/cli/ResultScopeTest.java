@@ -139,4 +139,21 @@ class ResultScopeTest {
             "\"message\":\"known after apply: it depends on ..build...*\"cause\":\"known after"
                 + " applying ..build...*\"cause_kind\":\"earlier_task\",\"cause_task\":\"build\"");
   }
+
+  @Test
+  void namesADelegateThatCannotBeReached() {
+    project.write(
+        "hosts",
+        "web ansible_connection=local\nstore ansible_host=127.0.0.1 ansible_port=1 ansible_connection=ssh\n");
+
+    assertThat(
+            run(
+                "check",
+                "- {name: look, stat: {path: /}, delegate_to: store}",
+                "-i",
+                project.path("hosts"),
+                "--limit",
+                "web"))
+        .containsPattern("unreachable +web -> store  look");
+  }
 }

@@ -57,6 +57,8 @@ public final class TaskOutcomes {
   /** Hides the output of the task from now on, if the call has {@code no_log}. */
   void started(ModuleCall<?, ?> call) {
     hidden |= call.noLog();
+    // A call that cannot reach its host never ends as an item.
+    events.concerns(call.delegate(), Optional.empty());
   }
 
   /** Reports that steps begin. */
