@@ -2,12 +2,15 @@ package freemarker.core;
 
 import freemarker.template.SimpleScalar;
 import freemarker.template.Template;
+import freemarker.template.TemplateDateModel;
 import freemarker.template.TemplateException;
 import freemarker.template.TemplateMethodModelEx;
 import freemarker.template.TemplateModel;
 import freemarker.template.TemplateModelException;
 import freemarker.template.TemplateNumberModel;
 import freemarker.template.TemplateSequenceModel;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -47,6 +50,21 @@ public final class TemplateGuard {
   }
 
   private static final Object METER = new Object();
+  private static final Object CLOCK = new Object();
+
+  /** Replaces {@code .now}, which reads the clock by itself. */
+  private static final TemplateDateModel NOW =
+      new TemplateDateModel() {
+        @Override
+        public Date getAsDate() {
+          return Date.from((Instant) Environment.getCurrentEnvironment().getCustomState(CLOCK));
+        }
+
+        @Override
+        public int getDateType() {
+          return DATETIME;
+        }
+      };
 
   static {
     Map<String, Supplier<BuiltInForString>> guarded =
@@ -79,6 +97,11 @@ public final class TemplateGuard {
     environment.setCustomState(METER, meter);
   }
 
+  /** Sets the value of {@code .now} in the templates of an environment. */
+  public static void time(Environment environment, Instant now) {
+    environment.setCustomState(CLOCK, now);
+  }
+
   private static Meter meter(Environment environment) {
     return (Meter) environment.getCustomState(METER);
   }
@@ -93,7 +116,7 @@ public final class TemplateGuard {
     if (element == null) {
       return;
     }
-    guardRanges(element);
+    guardExpressions(element);
     for (int i = 0; i < element.getChildCount(); i++) {
       TemplateElement child = element.getChild(i);
       instrument(child);
@@ -121,11 +144,14 @@ public final class TemplateGuard {
         : List.of();
   }
 
-  private static void guardRanges(TemplateObject node) {
+  private static void guardExpressions(TemplateObject node) {
     for (int i = 0; i < node.getParameterCount(); i++) {
       if (node.getParameterValue(i) instanceof Expression inner) {
-        guardRanges(inner);
+        guardExpressions(inner);
       }
+    }
+    if (node instanceof BuiltinVariable variable && variable.getCanonicalForm().equals(".now")) {
+      variable.constantValue = NOW;
     }
     if (node instanceof BuiltIn builtIn
         && builtIn.target instanceof ParentheticalExpression inner

@@ -305,6 +305,7 @@ class ArchitectureTest {
           row(
               "engine.vars",
               "Variables by host and run, in order of precedence",
+              "language.function",
               "language.dialect",
               "module.internal",
               "project.inventory",

@@ -242,6 +242,8 @@ public final class Engine implements RunExecutor {
             check,
             factNames);
     vars.paths(this.templates.paths());
+    hooks.kept().ifPresent(vars::keep);
+    vars.hideCheckMode(() -> !hooks.guard().assumes(PlanGuard.Assumption.CHECK_MODE));
     LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption, this.templates.paths());
     Templates templates =
         this.templates.checkingFiles(files::requireKnown).until(interruption::isRequested);

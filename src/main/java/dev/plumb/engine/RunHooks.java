@@ -9,6 +9,7 @@ import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.hook.QuestionMemory;
+import dev.plumb.engine.vars.KeptValues;
 import dev.plumb.project.playbook.Playbook;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import java.util.function.Predicate;
  * @param confinement empty unless the run is a test on twins
  * @param repair empty unless an apply is limited to drift
  * @param health what asks the hosts whether they work, before and after a run that changes them
+ * @param kept empty unless the run belongs to a plan
  */
 public record RunHooks(
     Predicate<String> accepts,
@@ -43,7 +45,8 @@ public record RunHooks(
     Optional<QuestionMemory> memory,
     Optional<Function<EngineRun, RunFollower>> follower,
     Optional<Confinement> confinement,
-    List<Playbook> health) {
+    List<Playbook> health,
+    Optional<KeptValues> kept) {
 
   /** Runs all tasks and follows nothing. */
   public static final RunHooks NONE = new Builder().build();
@@ -62,6 +65,7 @@ public record RunHooks(
     Optional<Function<EngineRun, RunFollower>> follower = Optional.empty();
     Optional<Confinement> confinement = Optional.empty();
     List<Playbook> health = List.of();
+    Optional<KeptValues> kept = Optional.empty();
 
     RunHooks build() {
       return new RunHooks(
@@ -77,7 +81,8 @@ public record RunHooks(
           memory,
           follower,
           confinement,
-          health);
+          health,
+          kept);
     }
   }
 
@@ -96,6 +101,7 @@ public record RunHooks(
     copy.follower = follower;
     copy.confinement = confinement;
     copy.health = health;
+    copy.kept = kept;
     change.accept(copy);
     return copy.build();
   }
@@ -142,6 +148,10 @@ public record RunHooks(
 
   public RunHooks confinedBy(Confinement other) {
     return with(copy -> copy.confinement = Optional.of(other));
+  }
+
+  public RunHooks keeping(Optional<? extends KeptValues> other) {
+    return with(copy -> copy.kept = other.map(KeptValues.class::cast));
   }
 
   public RunHooks withHealth(List<Playbook> other) {

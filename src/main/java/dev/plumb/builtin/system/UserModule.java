@@ -125,6 +125,7 @@ public final class UserModule
             .storedIn(RemotePath.of("/etc/passwd"))
             .storedIn(RemotePath.of("/etc/shadow"))
             .storedIn(RemotePath.of("/etc/group"));
+    all = UserSideEffects.addTo(all, spec, found);
     return spec.state() == Presence.PRESENT && spec.createHome()
         ? all.needs(spec.home().orElse(RemotePath.of("/home/" + spec.name())))
         : all;

@@ -107,7 +107,9 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       Flags.value(spec, "FILE", "Make exactly the changes of a saved plan.", "--plan");
       Flags.flag(spec, "Also run the plan's tasks whose changes are unknown.", "--allow-unknown");
       Flags.flag(
-          spec, "Run those tasks only with the arguments that the plan shows.", "--allow-declared");
+          spec,
+          "Run those tasks only with the arguments that the plan shows, and carry out the consequences of its changes.",
+          "--allow-declared");
       Flags.value(spec, "DIGEST", "Apply the plan only if its file has this digest.", "--approve");
       Flags.value(
           spec,

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.language.function.ControllerAccess;
 import dev.plumb.language.function.LookupException;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.LocalProgram;
@@ -22,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -219,7 +219,8 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   // Hosts run in parallel: the first one creates the password, the others read it.
   @Override
-  public synchronized String password(String path, String folder, int length) {
+  public synchronized String password(
+      String path, String folder, int length, VaryingValues varying) {
     if (length < 8 || length > 1000) {
       throw new IllegalArgumentException(
           "A password must have 8 to 1000 characters, not " + length + ".");
@@ -237,7 +238,8 @@ public final class LocalControllerAccess implements ControllerAccess {
             : "";
     if (password.isEmpty()) {
       password =
-          new SecureRandom()
+          (path.equals(NO_FILE) ? varying : VaryingValues.FRESH)
+              .random()
               .ints(length, 0, LETTERS.length())
               .mapToObj(i -> String.valueOf(LETTERS.charAt(i)))
               .collect(Collectors.joining());

@@ -4,6 +4,7 @@ import dev.plumb.engine.session.Connector;
 import dev.plumb.fleet.files.ProjectCopy;
 import dev.plumb.fleet.relay.TargetFiles;
 import dev.plumb.language.function.ControllerAccess;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
 import dev.plumb.value.Bytes;
@@ -73,13 +74,13 @@ public record ProjectAccess(ControllerAccess machine, ProjectCopy paths, String 
   }
 
   @Override
-  public String password(String path, String folder, int length) {
+  public String password(String path, String folder, int length, VaryingValues varying) {
     throw paths.unavailable("the generated password in " + path);
   }
 
   @Override
   public String updateSecret(String path, String folder, UnaryOperator<String> change) {
-    return password(path, folder, 0);
+    return password(path, folder, 0, VaryingValues.FRESH);
   }
 
   @Override

@@ -308,7 +308,7 @@ final class ClusterModuleRun<S extends Record, T> {
   private Optional<Diagnostic> rejection(List<HostChange> needed) {
     return needed.stream()
         .map(change -> progress.participant(change.host()))
-        .flatMap(member -> context.gate().rejection(member.name(), member.call()).stream())
+        .flatMap(member -> context.gate().rejection(member.task(), member.call()).stream())
         .findFirst();
   }
 

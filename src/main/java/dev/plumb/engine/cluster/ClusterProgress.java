@@ -114,9 +114,13 @@ final class ClusterProgress<S extends Record, T> {
 
   /** A host that is probed and may be changed. */
   record Participant<S extends Record, T>(
-      HostRun host, ModuleCall<S, T> call, Lookahead lookahead, Notification notification) {
+      HostTask task, ModuleCall<S, T> call, Lookahead lookahead, Notification notification) {
+    HostRun host() {
+      return task.host();
+    }
+
     HostName name() {
-      return host.name();
+      return host().name();
     }
   }
 

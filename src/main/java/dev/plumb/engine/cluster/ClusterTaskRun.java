@@ -362,7 +362,7 @@ public final class ClusterTaskRun {
         members.put(
             each,
             new ClusterProgress.Participant<>(
-                each.task().host(),
+                each.task(),
                 (ModuleCall<S, T>) each.call,
                 each.task().lookahead(each.task().host().session(), each.part.itemsAfter(index)),
                 each.task().start(each.call)));

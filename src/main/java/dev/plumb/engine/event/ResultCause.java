@@ -37,6 +37,10 @@ public record ResultCause(Kind kind, Optional<String> task, Optional<String> for
     NOT_REPAIRED,
     /** A test has left the task out, because it would reach beyond the twins. */
     LEFT_OUT,
+    /** The playbook keeps the task out of checks, with {@code ansible_check_mode}. */
+    CHECK_MODE,
+    /** Of a change: the plan lacks it, and earlier changes of its apply have made it necessary. */
+    CONSEQUENCE,
     /** Of a change: it needs something that an earlier task creates. */
     PREREQUISITE,
     OTHER;

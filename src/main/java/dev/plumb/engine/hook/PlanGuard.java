@@ -15,6 +15,31 @@ public interface PlanGuard {
   /** Permits everything. */
   PlanGuard NONE = new PlanGuard() {};
 
+  /** What a check may take for granted, although an apply can find it wrong. */
+  enum Assumption {
+    /** The apply skips what the playbook skips with {@code ansible_check_mode}. */
+    CHECK_MODE,
+    /** Updated package lists have no newer versions. */
+    NO_UPGRADES,
+    /** A task that is in sync returns the same values after earlier changes to its thing. */
+    SAME_RESULT
+  }
+
+  /** Called where a check needs an assumption. Without it, the result is unknown. */
+  default boolean assumes(Assumption assumption) {
+    return assumption != Assumption.SAME_RESULT;
+  }
+
+  /**
+   * Returns whether a rejected call may change its host nevertheless, as a consequence of this
+   * run's own changes.
+   *
+   * @param usesResults whether its task uses variables that tasks set
+   */
+  default boolean admitsConsequence(HostName host, ModuleCall<?, ?> call, boolean usesResults) {
+    return false;
+  }
+
   /** Returns why a call must not change a host. Called before its first step. */
   default Optional<Diagnostic> rejection(HostName host, ModuleCall<?, ?> call) {
     return Optional.empty();
@@ -35,6 +60,12 @@ public interface PlanGuard {
 
   /** Called in a check for a task that may change a host with arguments that are not known yet. */
   default void hasUnknownArguments(HostName host, String task) {}
+
+  /** Called in a check for an include whose tasks are not known yet. */
+  default void hasUnknownTasks() {}
+
+  /** Called in a check for a call that depends on the check mode, and that an apply does make. */
+  default void changesOnlyInApply() {}
 
   /** Returns whether a silent check must word its results as a plan that shows credentials does. */
   default boolean expectsCredentials() {

@@ -147,7 +147,8 @@ public final class Impact {
     if (!sameContent) {
       aspects.add(use.access() == PathUse.Access.EDITS ? Aspect.PART_OF_CONTENT : Aspect.CONTENT);
     }
-    if (!found.permissions().equals(expected.permissions())) {
+    if (!found.permissions().equals(expected.permissions())
+        || use.access() == PathUse.Access.ADJUSTS) {
       aspects.add(Aspect.PERMISSIONS);
     }
     return aspects;
@@ -237,6 +238,16 @@ public final class Impact {
   boolean createsDirectory(PathUse use) {
     return changed.getOrDefault(use.path(), Set.of()).contains(Aspect.EXISTENCE)
         && use.access() == PathUse.Access.DIRECTORY;
+  }
+
+  /** Returns whether what is at a path now may be gone afterwards. */
+  boolean takesAway(PathUse use) {
+    return switch (use.access()) {
+      case REMOVES, LINK, AFFECTS ->
+          changed.getOrDefault(use.path(), Set.of()).contains(Aspect.EXISTENCE)
+              && !creates(use.path());
+      default -> false;
+    };
   }
 
   /** Returns whether the probe found nothing at a path. */

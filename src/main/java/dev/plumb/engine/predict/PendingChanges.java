@@ -54,6 +54,9 @@ public final class PendingChanges {
   /** For each path, the last task that changes each of its aspects. */
   private final NavigableMap<String, Map<Aspect, TaskInstance>> paths = new TreeMap<>();
 
+  /** The paths that earlier tasks would remove, or replace with a link. */
+  private final Set<String> removed = new HashSet<>();
+
   private final Set<RemotePath> emptyDirectories = new HashSet<>();
   private final Map<RemotePath, Content> texts = new HashMap<>();
 
@@ -237,6 +240,9 @@ public final class PendingChanges {
             });
     for (PathUse use : impact.footprint().paths()) {
       use.linkTarget().ifPresent(target -> links.put(use.path(), target));
+      if (impact.takesAway(use)) {
+        removed.add(use.path().value());
+      }
       if (impact.hasChanges() && impact.createsDirectory(use) && !use.tree()) {
         emptyDirectories.add(use.path());
       }
@@ -412,6 +418,50 @@ public final class PendingChanges {
                     .anyMatch(needed::contains))
         .findFirst()
         .map(task -> new Dependency(task, "may make it"));
+  }
+
+  /** Returns the earlier task that removes or moves what a task uses, or may do so. */
+  public synchronized Optional<Dependency> findRemoval(Footprint footprint) {
+    for (PathUse use : footprint.paths()) {
+      String path = use.path().value();
+      Optional<Dependency> found =
+          related(path, use.changes() || use.tree()).stream()
+              .filter(changed -> removed.contains(changed.getKey()))
+              .flatMap(
+                  changed ->
+                      Stream.ofNullable(changed.getValue().get(Aspect.EXISTENCE))
+                          .map(task -> new Dependency(task, "removes " + changed.getKey())))
+              .findFirst()
+              .or(() -> unplanned.findAround(path, use.changes() || use.tree()))
+              .or(() -> resources.remover(use.path(), false));
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return resources.findRemoval(footprint).or(() -> unplanned.find(footprint));
+  }
+
+  /**
+   * Returns whether an earlier task would change anything about the files or resources of a task.
+   *
+   * @param onPendingContent as in {@link #add}
+   */
+  public synchronized boolean changesThingOf(Impact impact, boolean onPendingContent) {
+    for (PathUse use : dependencies(impact)) {
+      Set<Aspect> changed = paths.getOrDefault(use.path().value(), Map.of()).keySet();
+      boolean matters =
+          switch (use.access()) {
+            case NEEDS -> !Collections.disjoint(changed, EDITS);
+            case READS -> false;
+            case EDITS -> !changed.isEmpty() && !(onPendingContent && EDITS.containsAll(changed));
+            default -> !changed.isEmpty();
+          };
+      if (matters) {
+        return true;
+      }
+    }
+    return impact.footprint().resources().stream()
+        .anyMatch(use -> use.manages() && resources.changesThing(use.resource()));
   }
 
   /** Returns whether an earlier task would change a resource of any kind with this name. */

@@ -1,6 +1,7 @@
 package dev.plumb.engine.predict;
 
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.Housekeeping;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What earlier tasks of a check would change, apart from files: services, packages, users, rules. A
@@ -40,6 +42,7 @@ final class PendingResources {
   /** The last change of any resource of a kind. */
   private final Map<String, Pending> byKind = new HashMap<>();
 
+  private final Map<String, Pending> lastRemovals = new HashMap<>();
   private final List<Pending> removedPackages = new ArrayList<>();
   private final PendingPackages packages = new PendingPackages();
 
@@ -64,6 +67,9 @@ final class PendingResources {
     byResource.computeIfAbsent(use.resource(), _ -> new ArrayList<>()).add(pending);
     if (use.access() != ResourceUse.Access.NEEDS) {
       byKind.put(use.resource().kind(), pending);
+    }
+    if (use.access() == ResourceUse.Access.REMOVES) {
+      lastRemovals.put(use.resource().kind(), pending);
     }
   }
 
@@ -137,6 +143,21 @@ final class PendingResources {
         .filter(resource -> UnplannedTasks.names(resource).anyMatch(name::equals))
         .flatMap(resource -> possibleProvider(resource).stream())
         .findFirst();
+  }
+
+  /** Returns whether any side of a thing changes, such as the state of a unit that is enabled. */
+  boolean changesThing(Resource resource) {
+    return byKind.keySet().stream()
+        .anyMatch(kind -> latest(Resource.of(kind, resource.name())).isPresent());
+  }
+
+  /** Returns the removal of a resource of a kind that a task manages, which may be in its way. */
+  Optional<Dependency> findRemoval(Footprint footprint) {
+    return footprint.resources().stream()
+        .filter(ResourceUse::manages)
+        .flatMap(use -> Stream.ofNullable(lastRemovals.get(use.resource().kind())))
+        .findFirst()
+        .map(Pending::dependency);
   }
 
   private Optional<Pending> latest(Resource resource) {

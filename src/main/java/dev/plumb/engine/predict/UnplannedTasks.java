@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +79,18 @@ final class UnplannedTasks {
 
   Stream<String> withNamesBelow(String path) {
     return Stream.concat(Stream.of(path), byWord.subMap(path + "/", path + "0").keySet().stream());
+  }
+
+  /**
+   * Returns a task that names a path, a directory above it or, if asked for, something below it.
+   */
+  Optional<Dependency> findAround(String path, boolean below) {
+    return find(
+        Stream.concat(
+            below ? withNamesBelow(path) : Stream.of(path),
+            IntStream.range(1, path.length())
+                .filter(end -> path.charAt(end) == '/')
+                .mapToObj(end -> path.substring(0, end))));
   }
 
   Optional<Dependency> find(Stream<String> words) {

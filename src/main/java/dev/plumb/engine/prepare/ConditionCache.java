@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.language.template.Scope;
 import dev.plumb.language.template.Templates;
 import dev.plumb.value.UnknownValueException;
@@ -223,7 +224,12 @@ final class ConditionCache {
     }
 
     @Override
-    public void noteVarying() {
+    public VaryingValues varying() {
+      noteVarying();
+      return scope.varying();
+    }
+
+    private void noteVarying() {
       recording.isRepeatable = false;
     }
   }

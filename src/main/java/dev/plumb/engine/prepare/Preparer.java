@@ -139,7 +139,23 @@ public final class Preparer {
   public PreparedTask prepareAsIfReached(TaskInstance instance, HostVars host) {
     Preparation preparation = new Preparation(instance, host, Moment.NOW);
     preparation.assumesConditions = true;
+    preparation.asInApply = run.hasHiddenCheckMode();
     return preparation.prepare();
+  }
+
+  /** Prepares a task with the check mode of an apply, if the check has left that unknown. */
+  public Optional<PreparedTask> prepareAsInApply(TaskInstance instance, HostVars host) {
+    if (!run.hasHiddenCheckMode()) {
+      return Optional.empty();
+    }
+    Preparation preparation = new Preparation(instance, host, Moment.NOW);
+    preparation.asInApply = true;
+    return Optional.of(preparation.prepare());
+  }
+
+  /** Returns why a task fails on each host that reaches it, such as an unknown module. */
+  public Optional<Diagnostic> defect(Task task) {
+    return StaticChecks.defects(task, modules).stream().filter(Diagnostic::isError).findFirst();
   }
 
   /** Returns the user of a task whatever its conditions; empty if only its turn shows that. */
@@ -261,6 +277,7 @@ public final class Preparer {
     private Set<String> setByEarlierItems = Set.of();
     private boolean usedEarlierItem;
     private boolean assumesConditions;
+    private boolean asInApply;
 
     private Preparation(TaskInstance instance, HostVars host, Moment moment) {
       this.moment = moment;
@@ -283,7 +300,7 @@ public final class Preparer {
     }
 
     private void loop(Loop loop, List<PreparedTask.Item> items) {
-      HostScope scope = scope(Map.of());
+      HostScope scope = scope(-1, Map.of());
       dependence.setLoop(scope.dependence());
       try {
         List<Value> written =
@@ -339,7 +356,7 @@ public final class Preparer {
 
     private PreparedTask.Item item(int index, Optional<Value> item, Map<String, Value> local) {
       Heap.requireRoom(index);
-      HostScope scope = scope(local);
+      HostScope scope = scope(index, local);
       try {
         Optional<PreparedTask.Item> skipped = skipped(scope, item);
         if (skipped.isPresent()) {
@@ -383,7 +400,7 @@ public final class Preparer {
         // Its probe runs a foreign program, also if the built-in module's is harmless.
         scope.refuseIfSpeculative();
         // The first attempt may have given its scope the variables of a delegate.
-        HostScope fresh = scope(local);
+        HostScope fresh = scope(index, local);
         try {
           return call(original.get(), index, item, local, fresh);
         } finally {
@@ -492,7 +509,7 @@ public final class Preparer {
 
     private DelegatedCopy argsToReachHost(PlumbModule<?, ?> module, Map<String, Value> local) {
       // The scope of the call has the connection variables of the delegate.
-      HostScope own = scope(local);
+      HostScope own = scope(-1, local);
       return DelegatedCopy.toHost(
           module, host.host(), name -> own.lookup(name).map(value -> templates.render(value, own)));
     }
@@ -561,14 +578,15 @@ public final class Preparer {
       }
     }
 
-    private HostScope scope(Map<String, Value> local) {
+    private HostScope scope(int index, Map<String, Value> local) {
       return new HostScope(
-          run,
-          host,
-          instance.play(),
-          Optional.of(task),
-          local,
-          moment.withNotYetSet(this::isNotYetSet));
+              run,
+              host,
+              instance.play(),
+              Optional.of(task),
+              local,
+              moment.withNotYetSet(this::isNotYetSet))
+          .ofCall(index, asInApply);
     }
 
     private static String reason(UnknownValueException e) {

@@ -123,10 +123,10 @@ public record TaskExpressions(RunVars run, Templates templates) {
         run, host, instance.play(), Optional.of(instance.task()), local, Moment.NOW);
   }
 
-  /** See {@link PythonFact#select}. */
-  public Map<String, Value> withSelectedPython(
+  /** Returns gathered facts as the run uses them: with the selected Python, and a plan's time. */
+  public Map<String, Value> adjustedFacts(
       Map<String, Value> facts, TaskInstance instance, HostVars host) {
-    return PythonFact.select(facts, run, host, instance.play());
+    return run.withKeptTime(host.host(), PythonFact.select(facts, run, host, instance.play()));
   }
 
   /** Renders a value of a task that does not run. It runs no lookup and contacts no host. */

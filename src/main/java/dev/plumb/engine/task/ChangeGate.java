@@ -86,6 +86,19 @@ public record ChangeGate(
   }
 
   /**
+   * As {@link #rejection(HostName, ModuleCall)}, at the turn of a call, which may be a consequence.
+   */
+  public Optional<Diagnostic> rejection(HostTask task, ModuleCall<?, ?> call) {
+    Optional<Diagnostic> rejection = rejection(task.host().name(), call);
+    if (rejection.isEmpty()
+        || !guard.admitsConsequence(task.host().name(), call, task.usesResults())) {
+      return rejection;
+    }
+    task.markConsequence();
+    return Optional.empty();
+  }
+
+  /**
    * Begins an action. Returns its outcome instead if an earlier attempt began it, unless its task
    * has {@code retry: safe}.
    *

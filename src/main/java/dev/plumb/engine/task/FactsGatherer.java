@@ -173,7 +173,8 @@ public final class FactsGatherer implements RunVars.FactsSource {
         .session()
         .query(Cause.FACTS, access.as(), probe(gatherer, play.place()))) {
       case Reading.Observed<T>(T state) ->
-          PythonFact.select(gatherer.facts(spec, state), vars, host, play);
+          vars.withKeptTime(
+              host.host(), PythonFact.select(gatherer.facts(spec, state), vars, host, play));
       case Reading.Unreadable<T>(String why) ->
           throw new BadInputException(
               "Facts not gathered", "The facts of " + host.host() + " cannot be read: " + why);

@@ -94,7 +94,7 @@ record HostCall<S extends Record, T>(
     HostVars target = factsTarget();
     Map<String, Value> found = known.apply(module.facts(call.spec(), state));
     if (call.instance().task().has(ModuleTrait.ADDS_FACTS) || module instanceof OpaqueModule) {
-      target.addFacts(context.expressions().withSelectedPython(found, call.instance(), target));
+      target.addFacts(context.expressions().adjustedFacts(found, call.instance(), target));
       boolean asVariables =
           AnsibleRule.MODULE_FACTS_ARE_VARIABLES.appliesTo(call.instance().task().language())
               || module instanceof OpaqueModule;

@@ -32,6 +32,8 @@ public final class HostTask {
   /** Why a repair skips a call. */
   public static final String NO_DRIFT = "no drift to repair";
 
+  private static final String CONSEQUENCE = "not in the plan: a consequence of earlier changes";
+
   private final TaskOnHost on;
   private final PlayHandlers handlers;
   private final RunHosts hosts;
@@ -59,6 +61,11 @@ public final class HostTask {
 
   /** In a check: whether an item of this task would or may change something. */
   private boolean hasPendingItem;
+
+  private boolean usesResults;
+
+  /** Whether the current call changes the host although the plan lacks that. */
+  private boolean isConsequence;
 
   public HostTask(TaskOnHost on, PlayHandlers handlers, RunHosts hosts) {
     this.on = on;
@@ -105,6 +112,7 @@ public final class HostTask {
     on.context().preparer().inputs().refreshVariables(on.instance().play());
     on.context().expressions().beginIncludes(on.instance(), on.host().vars());
     PreparedTask prepared = on.host().prepared().now(on.instance());
+    usesResults = prepared.usesHostVars() || !prepared.dependence().taskVars().isEmpty();
     boolean reconnects =
         !prepared.items().isEmpty()
             && prepared.items().getFirst() instanceof PreparedTask.Item.Ready(var call)
@@ -112,6 +120,16 @@ public final class HostTask {
     return reconnects && on.host().followLogin(on.context().sessions(), on.instance().play())
         ? on.host().prepared().now(on.instance())
         : prepared;
+  }
+
+  /** Returns whether the prepared task uses variables that tasks set. */
+  boolean usesResults() {
+    return usesResults;
+  }
+
+  /** Reports the change of the current call as a consequence. */
+  void markConsequence() {
+    isConsequence = true;
   }
 
   /** Returns the session with the host that a call probes and changes. */
@@ -143,6 +161,7 @@ public final class HostTask {
             ? hosts.repair().obstacle(this, call)
             : Optional.empty();
     isUnhealthy = false;
+    isConsequence = false;
     outcomes.started(call);
     retries.countAttempt(call);
     Notification notification = handlers.notification(call, on.host());
@@ -321,6 +340,12 @@ public final class HostTask {
       }
       on.context().events().publish(new Event.Warned(unknown.asWarning()));
     }
+    if (isConsequence) {
+      evaluated =
+          evaluated
+              .withMessage(CONSEQUENCE + evaluated.message().map(text -> "\n" + text).orElse(""))
+              .because(ResultCause.Kind.CONSEQUENCE);
+    }
     // A change has the mark already.
     if (call.module() instanceof OpaqueModule<?, ?> opaque
         && evaluated.status() != Status.CHANGED) {
@@ -360,6 +385,23 @@ public final class HostTask {
     return Outcome.unknownUntilApply(why).because(ResultCause.Kind.MAY_NOT_RUN);
   }
 
+  /** Names a task that cannot work, where a check does not know whether an apply reaches it. */
+  private void warnOfDefect() {
+    on.context()
+        .preparer()
+        .defect(on.task())
+        .ifPresent(
+            defect ->
+                on.context()
+                    .events()
+                    .warn(
+                        Diagnostic.warning(
+                            "Task cannot run",
+                            defect.place(),
+                            "An apply fails here if it reaches this task, after the changes before it. %s: %s"
+                                .formatted(defect.summary(), defect.detail()))));
+  }
+
   /** Records that a successful call has effects on the run. */
   void addEffects(ModuleCall<?, ?> call) {
     if (!call.effects().isEmpty()) {
@@ -388,6 +430,9 @@ public final class HostTask {
                       new UnknownCause(on.context(), on.host())
                           .ofConsequences(on.instance(), outcome))
                   : Optional.empty());
+    }
+    if (on.context().mode().check() && (outcome.isUnknown() || outcomes.hasUnknownItem())) {
+      warnOfDefect();
     }
     if (on.context().mode().repair().isPresent()) {
       whyUnhealthy(outcome).ifPresent(reason -> hosts.repair().stopAfter(this, reason));

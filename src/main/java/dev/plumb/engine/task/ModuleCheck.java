@@ -9,6 +9,7 @@ import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.predict.Assumptions;
 import dev.plumb.engine.predict.Dependency;
 import dev.plumb.engine.predict.Impact;
@@ -37,11 +38,18 @@ import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks a call of a task module: probes and plans, and predicts what an apply would do. */
 final class ModuleCheck<S extends Record, T> {
+
+  /** The entries of a result that name its thing, and do not describe it. */
+  private static final Set<String> NAMES = Set.of("name", "path", "dest");
 
   private final HostCall<S, T> onHost;
   private final ModuleCall<S, T> call;
@@ -346,10 +354,8 @@ final class ModuleCheck<S extends Record, T> {
       return onHost.failed(missing.get(), state, List.of());
     }
     Outcome outcome = predict(plan, state, impact, onPendingContent);
-    if (outcome.status() == Status.OK && mayUpgradeWithConsequences()) {
-      outcome =
-          Outcome.unknownUntilApply("updated package lists may have newer versions")
-              .because(ResultCause.Kind.PACKAGE_LISTS);
+    if ((outcome.status() == Status.OK || Housekeeping.isAll(outcome.changes())) && mayUpgrade()) {
+      outcome = beforeNewLists(outcome, plan);
     }
     addCommand(impact);
     if (task.context().mode().check()) {
@@ -365,7 +371,7 @@ final class ModuleCheck<S extends Record, T> {
               .findForInSync(impact, onPendingContent)
               .or(this::findForGuards)
               .map(dependency -> outdated(dependency, state))
-              .orElseGet(() -> onHost.inSync(state, List.of()));
+              .orElseGet(() -> inSync(state, impact, onPendingContent));
       // The task has no other change, unless its own things depend on an earlier task.
       case Plan.Needed<T> needed when Housekeeping.isAll(needed.changes()) ->
           pending
@@ -418,11 +424,12 @@ final class ModuleCheck<S extends Record, T> {
                       || followsNewLists()
                       || (pendingAnywhere && call.instance().task().retry().isPresent()))
               ? unblocked(reason, state)
-              : onHost.failed(reason, state, List.of());
+              : afterRemoval(reason, impact)
+                  .orElseGet(() -> onHost.failed(reason, state, List.of()));
       case Plan.Refused<T>(Diagnostic reason, boolean fixable) ->
           fixable && followsChange()
               ? unknownBecause(Reasons.of(reason), List.of())
-              : Outcome.refused(reason);
+              : afterRemoval(reason, impact).orElseGet(() -> Outcome.refused(reason));
     };
   }
 
@@ -462,17 +469,60 @@ final class ModuleCheck<S extends Record, T> {
             .because(ResultCause.Kind.PACKAGE_LISTS);
   }
 
-  /**
-   * Returns whether a saved plan needs the handlers and tasks that would follow an upgrade. The age
-   * of the lists must not decide that.
-   */
-  private boolean mayUpgradeWithConsequences() {
-    Task written = call.instance().task();
-    return task.context().inputs().needsAllFiles()
+  /** The age of the lists must not decide this: it differs between a plan and its apply. */
+  private boolean mayUpgrade() {
+    return task.context().mode().check()
         && call.spec() instanceof Housekeeping.FollowsLists spec
         && spec.followsLists()
-        && (written.register().isPresent() || !written.notifies().isEmpty())
         && pending.mayUpdateLists(call.footprint());
+  }
+
+  /** Returns the outcome of a task for which the present lists have no upgrade. */
+  private Outcome beforeNewLists(Outcome byPresentLists, Plan<T> plan) {
+    if (!assumes(PlanGuard.Assumption.NO_UPGRADES)) {
+      return Outcome.unknownUntilApply("updated package lists may have newer versions")
+          .because(ResultCause.Kind.PACKAGE_LISTS);
+    }
+    if (pending.housekeeping().contains(Housekeeping.PACKAGE_LISTS)
+        || Housekeeping.in(plan).contains(Housekeeping.PACKAGE_LISTS)) {
+      task.context()
+          .events()
+          .warn(
+              Diagnostic.warning(
+                  "Upgrades not known",
+                  call.instance().task().location().place(),
+                  "The present package lists have no upgrade for this task, but an apply updates them first. A check does not."));
+    }
+    return byPresentLists;
+  }
+
+  private boolean assumes(PlanGuard.Assumption assumption) {
+    return task.context().gate().guard().assumes(assumption);
+  }
+
+  /**
+   * Returns the outcome of a call in sync. Its result has all of its thing, not only what it sets.
+   */
+  private Outcome inSync(T state, Impact impact, boolean onPendingContent) {
+    Outcome outcome = onHost.inSync(state, List.of());
+    if (call.instance().task().register().isEmpty()
+        || !task.context().mode().check()
+        || outcome.status() != Status.OK
+        || addsOwnFacts()
+        || !pending.changesThingOf(impact, onPendingContent)
+        || assumes(PlanGuard.Assumption.SAME_RESULT)) {
+      return outcome;
+    }
+    Map<String, Value> names = new LinkedHashMap<>(outcome.result());
+    names.keySet().retainAll(NAMES);
+    return Outcome.of(Status.OK, true).with(names);
+  }
+
+  /** Returns the outcome of a call that may fail only on what an earlier task takes away. */
+  private Optional<Outcome> afterRemoval(Diagnostic reason, Impact impact) {
+    return pending
+        .findRemoval(impact.footprint())
+        .map(removal -> causes.despite(Reasons.of(reason), Optional.of(removal)));
   }
 
   private boolean followsNewLists() {

@@ -399,7 +399,7 @@ final class ModuleRun<S extends Record, T> {
         context.mode().repairs(call.instance()) ? withheldRepair(changes, state) : Optional.empty();
     return Housekeeping.isAll(changes)
         ? withheld
-        : withheld.or(() -> context.gate().rejection(host.name(), call).map(Outcome::refused));
+        : withheld.or(() -> context.gate().rejection(onHost.task(), call).map(Outcome::refused));
   }
 
   /** Saves what the steps may destroy, the facts and the login, and returns the steps to send. */

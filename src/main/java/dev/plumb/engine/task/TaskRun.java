@@ -52,6 +52,7 @@ public final class TaskRun {
     PreparedTask prepared = task.prepare();
     List<PreparedTask.Item> items = prepared.items();
     int version = context.preparer().inputs().version();
+    CheckModeCalls checkMode = new CheckModeCalls(task, prepared);
     for (int i = 0;
         i < items.size() && task.host().mayBegin(task.instance(), context.interruption());
         i++) {
@@ -66,7 +67,10 @@ public final class TaskRun {
                   prepared,
                   i,
                   version != context.preparer().inputs().version());
-      Outcome outcome = item(i, item, items.subList(i + 1, items.size()));
+      Optional<PreparedTask.Item> inApply = checkMode.resolve(i, item);
+      item = inApply.orElse(item);
+      Outcome found = item(i, item, items.subList(i + 1, items.size()));
+      Outcome outcome = inApply.isPresent() ? checkMode.reported(found) : found;
       task.outcomes().itemEnded(prepared, item, outcome);
       if (endsLoop(outcome)
           || (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)

@@ -2,12 +2,14 @@ package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.Place;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.language.template.Scope;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.SearchPath;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.RunAs;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -74,6 +77,8 @@ public final class HostScope implements Scope {
 
   private final HostDependence dependence = new HostDependence();
   private Optional<HostName> delegate = Optional.empty();
+  private Optional<Supplier<Value>> checkMode = Optional.empty();
+  private VaryingValues varying;
   private boolean hasDelegateAddress;
   private boolean usedMissingFacts;
   private boolean usedTaskResults;
@@ -97,6 +102,44 @@ public final class HostScope implements Scope {
     this.local = local;
     this.notYetSet = moment.notYetSet();
     this.ahead = moment.ahead();
+    this.varying = varying(Optional.empty());
+  }
+
+  /**
+   * Makes this the scope of the conditions and arguments of a call, which a plan must predict.
+   *
+   * @param index of the loop's item; -1 for the loop itself
+   * @param asInApply whether {@code ansible_check_mode} is false even in a check
+   */
+  public HostScope ofCall(int index, boolean asInApply) {
+    checkMode = Optional.of(asInApply ? () -> Value.bool(false) : run::checkModeOfCall);
+    Task own = task.orElseThrow();
+    varying = varying(Optional.of(() -> identity(own, index)));
+    return this;
+  }
+
+  private String identity(Task own, int index) {
+    return Canonical.text(
+        List.of(
+            host.host(),
+            play.place().toString(),
+            own.location().place().toString(),
+            own.location().includes().size(),
+            own.location().role().map(Role::params),
+            own.inherited().vars(),
+            own.inherited().params(),
+            index));
+  }
+
+  private VaryingValues varying(Optional<Supplier<String>> purpose) {
+    return run.kept().isEmpty()
+        ? VaryingValues.FRESH
+        : new KeptRendering(run.kept().get(), purpose);
+  }
+
+  @Override
+  public VaryingValues varying() {
+    return varying;
   }
 
   /** Returns the host whose variables these are, also if the task is delegated. */
@@ -172,6 +215,9 @@ public final class HostScope implements Scope {
   }
 
   private Optional<Value> strongest(String name) {
+    if (checkMode.isPresent() && name.equals(RunVars.CHECK_MODE)) {
+      return checkMode.map(Supplier::get);
+    }
     if (RunVars.MAGIC_VARIABLES.contains(name)) {
       if (!OF_THE_RUN.contains(name) && !OF_THE_ROLE.contains(name)) {
         dependence.addMore();
@@ -412,7 +458,10 @@ public final class HostScope implements Scope {
         // What the other scope uses is not recorded here.
         usedTaskResults = true;
         Map<String, Value> own = run.varsOf(other.get(), notYetSet).map();
-        return Optional.of(new HostScope(run, other.get(), play, Optional.empty(), own, moment));
+        HostScope scope = new HostScope(run, other.get(), play, Optional.empty(), own, moment);
+        scope.checkMode = checkMode;
+        scope.varying = varying;
+        return Optional.of(scope);
       }
     }
     return Optional.empty();

@@ -35,6 +35,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** The variables of the whole run, and the magic variables. Any thread may call it. */
@@ -44,6 +45,8 @@ public final class RunVars {
   public static final String FAILED_TASK = "ansible_failed_task";
 
   public static final String FAILED_RESULT = "ansible_failed_result";
+
+  static final String CHECK_MODE = "ansible_check_mode";
 
   /** Names that only plumb sets. */
   public static final Set<String> MAGIC_VARIABLES =
@@ -101,6 +104,9 @@ public final class RunVars {
 
   private volatile Inventory inventory;
   private volatile ControlPaths paths = ControlPaths.LOCAL;
+  private volatile Optional<KeptValues> kept = Optional.empty();
+  private volatile BooleanSupplier hidesCheckMode = () -> false;
+  private volatile boolean hasHiddenCheckMode;
   private volatile Value groups;
   private volatile Index index;
   private volatile List<HostName> playHosts = List.of();
@@ -170,6 +176,49 @@ public final class RunVars {
 
   public void factsSource(FactsSource source) {
     factsSource = Optional.of(source);
+  }
+
+  /** Sets the time and the random values of a plan. */
+  public void keep(KeptValues values) {
+    kept = Optional.of(values);
+  }
+
+  Optional<KeptValues> kept() {
+    return kept;
+  }
+
+  /** Returns gathered facts with the time that a plan keeps for the host. */
+  public Map<String, Value> withKeptTime(HostName host, Map<String, Value> gathered) {
+    Value found = gathered.get("ansible_date_time");
+    if (kept.isEmpty() || found == null) {
+      return gathered;
+    }
+    Value time = kept.get().timeOf(host, found);
+    Map<String, Value> all = new LinkedHashMap<>(gathered);
+    all.put("ansible_date_time", time);
+    if (all.get(HostVars.FACTS) instanceof Value.Entries plain) {
+      all.put(HostVars.FACTS, plain.overriddenBy(Value.map(Map.of("date_time", time))));
+    }
+    return all;
+  }
+
+  /** Sets what decides whether {@code ansible_check_mode} is unknown to the calls of a check. */
+  public void hideCheckMode(BooleanSupplier isHidden) {
+    hidesCheckMode = isHidden;
+  }
+
+  /** Returns {@code ansible_check_mode} as the conditions and arguments of a call see it. */
+  Value checkModeOfCall() {
+    if (!checkMode || !hidesCheckMode.getAsBoolean()) {
+      return Value.bool(checkMode);
+    }
+    hasHiddenCheckMode = true;
+    return new Value.Unknown("it depends on " + CHECK_MODE, Place.NONE);
+  }
+
+  /** Returns whether a call has found {@code ansible_check_mode} unknown. */
+  public boolean hasHiddenCheckMode() {
+    return hasHiddenCheckMode;
   }
 
   public void gatherFacts(HostVars host, Play play) {

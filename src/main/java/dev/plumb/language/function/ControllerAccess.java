@@ -62,9 +62,10 @@ public interface ControllerAccess {
    * Returns the password in a file; if the file is missing, creates one in a file that only its
    * owner can read.
    *
+   * @param varying the source of a password that is not stored
    * @throws IllegalArgumentException with a full sentence that describes the problem
    */
-  String password(String path, String folder, int length);
+  String password(String path, String folder, int length, VaryingValues varying);
 
   /**
    * Returns what a shell command prints.
@@ -182,7 +183,7 @@ public interface ControllerAccess {
         }
 
         @Override
-        public String password(String path, String folder, int length) {
+        public String password(String path, String folder, int length, VaryingValues varying) {
           throw new IllegalArgumentException("Passwords are not available here.");
         }
       };

@@ -57,9 +57,6 @@ final class EncodingFilters {
 
   private static Object apply(String name, CallArgs args, Surroundings around) {
     Object value = args.get("value");
-    if (name.equals("password_hash") || name.equals("vault")) {
-      around.noteRandom();
-    }
     return switch (name) {
       case "to_json" -> JsonDump.of(args, Py.NONE, false).write(value);
       case "to_nice_json" -> {
@@ -91,20 +88,22 @@ final class EncodingFilters {
               .encodeToString(bytes(value, args.string("encoding", "utf-8")));
       case "b64decode" -> decode(Py.str(value), args);
       case "hash", "md5", "sha1" ->
-          HexFormat.of()
-              .formatHex(
-                  digest(name.equals("hash") ? args.string("hashtype", "sha1") : name)
-                      .digest(bytes(value, "utf-8")));
-      case "to_uuid" -> uuid(args.string("namespace", NAMESPACE), bytes(value, "utf-8"));
+          secretIfRandom(
+              HexFormat.of()
+                  .formatHex(
+                      digest(name.equals("hash") ? args.string("hashtype", "sha1") : name)
+                          .digest(bytes(value, "utf-8"))),
+              around);
+      case "to_uuid" ->
+          secretIfRandom(uuid(args.string("namespace", NAMESPACE), bytes(value, "utf-8")), around);
       case "password_hash" ->
-          PasswordHashes.hash(Py.string(value), args.string("hashtype", "sha512"), args);
+          PasswordHashes.hash(
+              Py.string(value), args.string("hashtype", "sha512"), args, around.varying());
       case "vault" ->
           Vault.encrypt(
               Bytes.utf8(Py.string(value)),
               password(args),
-              args.has("salt")
-                  ? Optional.of(Bytes.utf8(Py.str(args.get("salt"))))
-                  : Optional.empty());
+              Optional.of(args.has("salt") ? Bytes.utf8(Py.str(args.get("salt"))) : salt(around)));
       case "unvault" -> unvault(Py.string(value), password(args), around);
       default -> throw Signatures.unimplemented(name);
     };
@@ -196,5 +195,19 @@ final class EncodingFilters {
       documents.add(PyValues.of(value));
     }
     return documents;
+  }
+
+  /** The digest of a random number is a common way to make a password, which no plan may show. */
+  private static String secretIfRandom(String digest, Surroundings around) {
+    if (around.varying().hasKeptRandom()) {
+      around.redaction().register(Secret.of(digest));
+    }
+    return digest;
+  }
+
+  private static Bytes salt(Surroundings around) {
+    byte[] salt = new byte[32];
+    around.varying().random().nextBytes(salt);
+    return Bytes.of(salt);
   }
 }

@@ -53,8 +53,8 @@ final class FileLookups {
       }
       case "unvault" -> List.of(read(Py.string(term), around));
       case "fileglob" -> glob(Py.string(term), around);
-      case "pipe" -> List.of(controller.output(Py.str(term), around.folder()).stripTrailing());
-      case "lines" -> controller.output(Py.str(term), around.folder()).lines().toList();
+      case "pipe" -> List.of(around.output(Py.str(term)).stripTrailing());
+      case "lines" -> around.output(Py.str(term)).lines().toList();
       case "template" -> List.of(template(Py.string(term), args, around));
       case "password" ->
           List.of(

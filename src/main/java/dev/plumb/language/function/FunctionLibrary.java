@@ -247,6 +247,7 @@ public final class FunctionLibrary {
 
   private static Optional<Object> plugin(
       JinjaPlugins plugins, Kind kind, String name, CallArgs args, Surroundings around) {
+    around.varying().notePlugin();
     Map<String, Value> named = new LinkedHashMap<>();
     args.named().forEach((key, value) -> named.put(key, PyValues.toValue(value)));
     List<Value> list = args.list().stream().map(PyValues::toValue).toList();

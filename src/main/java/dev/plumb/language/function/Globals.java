@@ -128,7 +128,7 @@ public final class Globals {
         yield (PyCallable) _ -> used.getAndSet(true) ? args.get("sep", ", ") : "";
       }
       case "now" -> {
-        PyDateTime now = PyDateTime.of(around.controller().now(), args.flag("utc"));
+        PyDateTime now = PyDateTime.of(around.now(), args.flag("utc"));
         yield args.has("fmt") ? now.format(args.string("fmt")) : now;
       }
       case "undef" -> {

@@ -6,7 +6,7 @@ import dev.plumb.language.function.python.PyError;
 import dev.plumb.language.function.python.SizeLimit;
 import dev.plumb.value.Bytes;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.Md5Crypt;
 import org.apache.commons.codec.digest.Sha2Crypt;
@@ -34,16 +34,16 @@ final class PasswordHashes {
   /**
    * @param length 0 for the usual length of the algorithm
    */
-  static String salt(String algorithm, int length) {
+  static String salt(String algorithm, int length, RandomGenerator random) {
     String scheme = scheme(algorithm);
     // The last digit of bcrypt's salt has only two bits.
     return scheme.equals("bcrypt")
-        ? digits(21) + "."
-        : digits(length > 0 ? length : scheme.equals("md5") ? 8 : 16);
+        ? digits(21, random) + "."
+        : digits(length > 0 ? length : scheme.equals("md5") ? 8 : 16, random);
   }
 
-  private static String digits(int count) {
-    return new SecureRandom()
+  private static String digits(int count, RandomGenerator random) {
+    return random
         .ints(count, 0, DIGITS.length())
         .mapToObj(i -> DIGITS.substring(i, i + 1))
         .collect(Collectors.joining());
@@ -52,12 +52,12 @@ final class PasswordHashes {
   /**
    * @param options {@code salt}, {@code salt_size}, {@code rounds} and {@code ident}
    */
-  static String hash(String password, String algorithm, CallArgs options) {
+  static String hash(String password, String algorithm, CallArgs options, VaryingValues varying) {
     String scheme = scheme(algorithm);
     String salt =
         options.flag("salt")
             ? Py.str(options.get("salt"))
-            : salt(scheme, SizeLimit.width(options.integer("salt_size", 0)));
+            : salt(scheme, SizeLimit.width(options.integer("salt_size", 0)), varying.random());
     long rounds = options.flag("rounds") ? options.integer("rounds") : 0;
     return switch (scheme) {
       case "md5" -> md5(Bytes.utf8(password).toArray(), salt);

@@ -6,7 +6,6 @@ import dev.plumb.language.function.python.PyError;
 import dev.plumb.language.function.python.StringMethods;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,14 +31,16 @@ final class PasswordLookup {
 
   static String password(LookupTerm term, Surroundings around) {
     String algorithm = term.options().string("encrypt", "");
+    // A stored password outlives any plan, so it must not follow from a plan's key.
+    VaryingValues source = term.key().equals("/dev/null") ? around.varying() : VaryingValues.FRESH;
     UnaryOperator<String> completed =
         old -> {
-          String line = old.isBlank() ? generate(term) : old.stripTrailing();
+          String line = old.isBlank() ? generate(term, source) : old.stripTrailing();
           return algorithm.isEmpty() || line.contains(" salt=")
               ? line
               : line
                   + " salt="
-                  + PasswordHashes.salt(algorithm, 0)
+                  + PasswordHashes.salt(algorithm, 0, source.random())
                   + (algorithm.equals("bcrypt")
                       ? " ident=" + term.options().string("ident", "2b")
                       : "");
@@ -61,10 +62,11 @@ final class PasswordLookup {
     }
     Map<String, Object> options =
         Map.of("salt", stored.group(2), "ident", Objects.requireNonNullElse(stored.group(3), "2b"));
-    return PasswordHashes.hash(stored.group(1), algorithm, new CallArgs(List.of(), options));
+    return PasswordHashes.hash(
+        stored.group(1), algorithm, new CallArgs(List.of(), options), source);
   }
 
-  private static String generate(LookupTerm term) {
+  private static String generate(LookupTerm term, VaryingValues source) {
     Object given = term.options().get("chars", List.of("ascii_letters", "digits", ".,:-_"));
     List<?> sets =
         given instanceof String text
@@ -85,7 +87,7 @@ final class PasswordLookup {
     Object seed = term.options().get("seed", Py.NONE);
     IntUnaryOperator below =
         seed == Py.NONE
-            ? new SecureRandom()::nextInt
+            ? source.random()::nextInt
             : new PythonRandom(Value.text(Py.str(seed)))::below;
     return StringMethods.join(
         "",

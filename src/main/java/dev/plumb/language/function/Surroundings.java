@@ -1,6 +1,7 @@
 package dev.plumb.language.function;
 
 import dev.plumb.value.Redaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +48,19 @@ public interface Surroundings {
   /** Unlike {@link #plugins}, it leaves the result reusable: see {@link JinjaPlugins#precedes}. */
   boolean pluginPrecedes(JinjaPlugins.Kind kind, String name);
 
-  /** Notes that the result may be random, so that it is not reused. */
-  void noteRandom();
+  /** Returns the source of the time and of random values. The result is then not reused. */
+  VaryingValues varying();
+
+  default Instant now() {
+    ControllerAccess machine = controller();
+    return varying().time().orElseGet(machine::now);
+  }
+
+  /** Returns what a shell command of the control machine prints. */
+  default String output(String command) {
+    ControllerAccess machine = controller();
+    return varying().output(command, () -> machine.output(command, folder()));
+  }
 
   /** Counts a round of a loop against the limit of work. */
   void countStep();

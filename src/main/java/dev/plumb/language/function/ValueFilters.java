@@ -11,12 +11,12 @@ import dev.plumb.language.function.python.Signatures;
 import dev.plumb.language.function.python.TimeFormat;
 import dev.plumb.value.Value;
 import java.math.BigInteger;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -150,7 +150,7 @@ final class ValueFilters {
             ? PyDateTime.instant(
                 PyNumbers.toFloat(args.get("second"))
                     .orElseThrow(() -> PyError.expected("a number of seconds", args.get("second"))))
-            : around.controller().now();
+            : around.now();
     return TimeFormat.format(
         args.string("value"),
         time.atZone(args.flag("utc") ? ZoneId.of("UTC") : ZoneId.systemDefault()),
@@ -159,13 +159,12 @@ final class ValueFilters {
 
   /** Returns Python's generator for a seed; without one, its numbers are unpredictable. */
   static PythonRandom generator(Object seed, Surroundings around) {
-    if (seed == Py.NONE) {
-      around.noteRandom();
+    if (seed != Py.NONE) {
+      return new PythonRandom(PyValues.toValue(seed));
     }
-    return new PythonRandom(
-        seed == Py.NONE
-            ? Value.text(new BigInteger(256, new SecureRandom()).toString())
-            : PyValues.toValue(seed));
+    byte[] random = new byte[32];
+    around.varying().random().nextBytes(random);
+    return new PythonRandom(Value.text(HexFormat.of().formatHex(random)));
   }
 
   private static Object random(Object value, CallArgs args, Surroundings around) {

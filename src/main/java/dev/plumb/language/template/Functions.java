@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.SourceText;
 import dev.plumb.language.function.ControllerAccess;
 import dev.plumb.language.function.FunctionLibrary;
 import dev.plumb.language.function.LookupException;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.language.function.python.CallArgs;
 import dev.plumb.language.function.python.PyError;
 import dev.plumb.language.function.python.PyValues;
@@ -191,6 +192,11 @@ public final class Functions {
     @Override
     public ControllerAccess controller() {
       return rendering.controller();
+    }
+
+    @Override
+    public VaryingValues varying() {
+      return rendering.scope().varying();
     }
 
     @Override

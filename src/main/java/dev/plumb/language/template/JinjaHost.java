@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.language.function.ControllerAccess;
 import dev.plumb.language.function.JinjaPlugins;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.language.function.python.Py;
 import dev.plumb.language.function.python.PyDateTime;
 import dev.plumb.language.function.python.PyRange;
@@ -123,7 +124,7 @@ final class JinjaHost implements InterpreterHost {
       case "template_fullpath" -> path;
       case "template_destpath" -> Py.NONE;
       case "template_host" -> controller().hostName();
-      case "template_run_date" -> PyDateTime.of(controller().now(), false);
+      case "template_run_date" -> PyDateTime.of(now(), false);
       case "template_uid" ->
           ownerAndTime(path).map(found -> found.attributes().owner().getName()).orElse(null);
       case "template_mtime" ->
@@ -161,8 +162,8 @@ final class JinjaHost implements InterpreterHost {
   }
 
   @Override
-  public void noteRandom() {
-    rendering.scope().noteVarying();
+  public VaryingValues varying() {
+    return rendering.scope().varying();
   }
 
   @Override

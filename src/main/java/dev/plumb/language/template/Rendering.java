@@ -20,6 +20,7 @@ import freemarker.template.TemplateModel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -449,14 +450,14 @@ final class Rendering implements TemplateHashModel {
   private Environment process(
       TemplateSource written, TemplateCompiler.Compiled compiled, Writer out) {
     compiler.traps().report(written, compiled);
-    if (compiled.mayReadClock()) {
-      scope.noteVarying();
-    }
+
+    Optional<Instant> kept = compiled.mayReadClock() ? scope.varying().time() : Optional.empty();
     long outer = meter.suspend();
     try {
       Environment environment = compiled.template().createProcessingEnvironment(this, out);
       IncludedTemplates.allow(environment, this);
       TemplateGuard.meter(environment, meter);
+      TemplateGuard.time(environment, kept.orElseGet(Instant::now));
       environment.process();
       return environment;
     } catch (IOException e) {

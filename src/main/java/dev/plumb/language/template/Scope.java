@@ -1,5 +1,6 @@
 package dev.plumb.language.template;
 
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,11 @@ public interface Scope {
    */
   default void refuseIfSpeculative() {}
 
-  /** Called when the same variables may give another result: by chance, or at another time. */
-  default void noteVarying() {}
+  /**
+   * Returns the source of the time and of random values. The same variables may then give another
+   * result.
+   */
+  default VaryingValues varying() {
+    return VaryingValues.FRESH;
+  }
 }

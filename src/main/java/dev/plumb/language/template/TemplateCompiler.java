@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles templates and caches them. Thread-safe. */
@@ -62,6 +63,7 @@ final class TemplateCompiler {
    * @param shift the number of columns added to the first line for FreeMarker
    * @param indented the first directive, if its indentation stays in the results
    * @param mayReadClock whether it may reach FreeMarker's {@code .now}, also in code that it makes
+   *     or includes
    */
   record Compiled(
       Template template,
@@ -165,7 +167,7 @@ final class TemplateCompiler {
     Optional<FirstDirective> indented = unindentIfStrict(template);
     List<Misreading> found = traps.in(template, indented);
     boolean mayReadClock =
-        text.contains("now") || text.contains("eval") || text.contains("interpret");
+        Stream.of("now", "eval", "interpret", "include", "import").anyMatch(text::contains);
     return new Compiled(
         TemplateGuard.instrument(template), typed, shift, found, indented, mayReadClock);
   }

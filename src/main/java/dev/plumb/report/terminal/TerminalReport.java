@@ -5,6 +5,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Leftover;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
@@ -259,7 +260,11 @@ public final class TerminalReport implements EventSink {
           .forEach(line -> lines.add("    " + line));
     }
     if (!failed
-        && (verbose || check || result.status() != Status.CHANGED || result.printsMessage())) {
+        && (verbose
+            || check
+            || result.status() != Status.CHANGED
+            || result.printsMessage()
+            || result.hasCause(ResultCause.Kind.CONSEQUENCE))) {
       result.message().ifPresent(text -> text.lines().forEach(line -> lines.add("    " + line)));
     }
     group

@@ -1,5 +1,6 @@
 package dev.plumb.tool.savedplan;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.Stage;
 import dev.plumb.engine.event.Status;
@@ -60,7 +61,13 @@ record PlanClaim(String plan, PlanRunner runner, Supplier<LiveInventory> invento
     }
     TreeSet<HostName> claimed = new TreeSet<>();
     TreeSet<String> problems = new TreeSet<>();
-    ExitStatus status = hosts.isEmpty() ? ExitStatus.DONE : run(false, hosts, claimed, problems);
+    ExitStatus status;
+    try {
+      status = hosts.isEmpty() ? ExitStatus.DONE : run(false, hosts, claimed, problems);
+    } catch (BadInputException e) {
+      release(List.of());
+      throw e;
+    }
     if (status == ExitStatus.DONE) {
       return;
     }
@@ -75,6 +82,14 @@ record PlanClaim(String plan, PlanRunner runner, Supplier<LiveInventory> invento
         status == ExitStatus.TASK_FAILED ? ExitStatus.REFUSED : status,
         "Plan not applied",
         "These hosts do not accept the plan:\n    " + String.join("\n    ", problems));
+  }
+
+  /** Makes the plan unused again, because its apply has changed nothing. */
+  void release(List<HostName> hosts) {
+    if (!hosts.isEmpty()) {
+      run(true, hosts, new TreeSet<>(), new TreeSet<>());
+    }
+    boolean _ = file().toFile().delete();
   }
 
   static RefusedException alreadyUsed() {

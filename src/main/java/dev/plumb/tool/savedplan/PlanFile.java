@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.TextDecoder;
+import dev.plumb.engine.event.Status;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.process.ExitStatus;
@@ -32,6 +33,8 @@ import java.util.TreeMap;
  * @param arguments the words of the command line that lead to the same run
  * @param digests by what they are of
  * @param declarations the digests of the arguments of tasks, by the same names; 0.1.0 wrote none
+ * @param values see {@link PlanValues}; versions up to 0.5.0 wrote none
+ * @param assuming the digests and declarations of a check that makes assumptions, if it can differ
  * @param events the lines of the JSONL report
  */
 record PlanFile(
@@ -40,6 +43,8 @@ record PlanFile(
     List<String> arguments,
     Map<String, String> digests,
     Map<String, String> declarations,
+    Optional<Value.Entries> values,
+    Optional<Value.Entries> assuming,
     List<String> events) {
 
   private static final int FORMAT = 1;
@@ -54,7 +59,9 @@ record PlanFile(
             "plumb", version,
             "arguments", arguments,
             "digests", digests,
-            "declarations", declarations);
+            "declarations", declarations,
+            "values", values,
+            "assuming", assuming);
     // Each copy of a large plan costs time and memory.
     StringJoiner lines = new StringJoiner("\n", "", "\n").add(JsonWriter.write(header));
     events.forEach(lines::add);
@@ -168,7 +175,36 @@ record PlanFile(
             .list().stream().map(Value::toString).toList(),
         strings(header.get(), "digests"),
         strings(header.get(), "declarations"),
+        entries(header.get(), "values"),
+        entries(header.get(), "assuming"),
         lines.subList(1, lines.size()));
+  }
+
+  /** Returns the plan as its check with assumptions has found it, if there was one. */
+  Optional<PlanFile> withAssumptions() {
+    return assuming.map(
+        found ->
+            new PlanFile(
+                id,
+                version,
+                arguments,
+                strings(found, "digests"),
+                strings(found, "declarations"),
+                values,
+                Optional.empty(),
+                events));
+  }
+
+  /** Returns the names of the results that are unknown. */
+  List<String> unknown() {
+    return digests.entrySet().stream()
+        .filter(entry -> entry.getValue().startsWith(Status.UNKNOWN + " "))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private static Optional<Value.Entries> entries(Value.Entries header, String field) {
+    return header.get(field).filter(Value.Entries.class::isInstance).map(Value.Entries.class::cast);
   }
 
   private static Map<String, String> strings(Value.Entries header, String field) {

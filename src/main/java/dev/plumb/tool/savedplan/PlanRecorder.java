@@ -1,7 +1,6 @@
 package dev.plumb.tool.savedplan;
 
 import dev.plumb.change.Change;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.RunHooks;
@@ -14,7 +13,6 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.project.inventory.Inventory;
-import dev.plumb.project.playbook.Block;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.Task;
@@ -23,6 +21,7 @@ import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;
 import dev.plumb.value.Value;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
 /**
@@ -42,37 +40,6 @@ import java.util.stream.Stream;
  * Two checks with equal records would change the same. Thread-safe.
  */
 final class PlanRecorder implements PlanGuard, InputObserver {
-
-  /** A file of tasks may be included several times: with other variables, or in a rescue. */
-  private record RecordedTask(HostName host, Place task, String inclusion) {
-    static RecordedTask of(HostName host, Task task) {
-      List<Block.Part> parts = task.location().blocks().stream().map(Block.Position::part).toList();
-      return new RecordedTask(
-          host,
-          task.location().place(),
-          Canonical.text(List.of(task.inherited().vars(), task.inherited().params(), parts)));
-    }
-  }
-
-  /** The calls of a task on a host, by the digests of their declarations. */
-  private static final class Calls {
-    private final Set<String> planned = new HashSet<>();
-    private final Set<String> inSync = new HashSet<>();
-    private final Set<String> conditional = new HashSet<>();
-    private boolean hasUnknownArguments;
-    private boolean hasHousekeeping;
-
-    private boolean mayChange() {
-      return hasUnknownArguments || hasHousekeeping || !planned.isEmpty();
-    }
-
-    private boolean permits(String declaration, boolean onlyDeclared) {
-      return planned.contains(declaration)
-          || (onlyDeclared
-              ? conditional.contains(declaration)
-              : hasUnknownArguments && !inSync.contains(declaration));
-    }
-  }
 
   /**
    * A result that is not ok.
@@ -91,12 +58,14 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   private static final String EXTRA_VARS = "the variables of the command line";
 
   private final PlanKey key;
+  private final Optional<PlanValues> values;
+  private final boolean makesAssumptions;
   private final boolean hasOlderVariables;
   private final boolean showsCredentials;
   private final Map<String, Result> results = new LinkedHashMap<>();
   private final UnrecordedValues unrecorded = new UnrecordedValues();
   private final TreeMap<String, String> digests = new TreeMap<>();
-  private final Map<RecordedTask, Calls> tasks = new HashMap<>();
+  private final Map<PlannedCalls.Key, PlannedCalls> tasks = new HashMap<>();
   private final Set<Task> ran = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Set<String> undeclared = new TreeSet<>();
 
@@ -106,12 +75,26 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   /** The tasks by a digest of their host and change, which another plan can have too. */
   private final Map<String, String> changeDigests = new HashMap<>();
 
+  private final Set<HostName> withChanges = new HashSet<>();
+
+  /** The places of the tasks that are not skipped, with their hosts. */
+  private final Set<List<Object>> notSkipped = new HashSet<>();
+
   private boolean hasUnknown;
+  private final long began = System.nanoTime();
+  private boolean hasUnknownTasks;
+  private boolean mayHaveConsequences;
+  private boolean changesOnlyInApply;
+  private volatile boolean hasMetAssumption;
 
   /**
    * @param version of the plumb that saves, or has saved, the plan
+   * @param values empty for a plan of a version that kept none
+   * @param makesAssumptions whether the check makes each {@link Assumption}, or none
    */
-  PlanRecorder(PlanKey key, String version) {
+  PlanRecorder(PlanKey key, String version, Optional<PlanValues> values, boolean makesAssumptions) {
+    this.values = values;
+    this.makesAssumptions = makesAssumptions;
     this.hasOlderVariables = version.matches("0\\.[12]\\..*");
     this.showsCredentials = version.matches("0\\.[1-5]\\..*");
     this.key = key;
@@ -124,7 +107,50 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   /** Returns the hooks that record a check. */
   RunHooks recording() {
-    return RunHooks.NONE.withGuard(this).withInputs(this);
+    return RunHooks.NONE.withGuard(this).withInputs(this).keeping(values);
+  }
+
+  /** Returns the time since its check has begun. */
+  Duration age() {
+    return Duration.ofNanos(System.nanoTime() - began);
+  }
+
+  Optional<PlanValues> values() {
+    return values;
+  }
+
+  @Override
+  public boolean assumes(Assumption assumption) {
+    hasMetAssumption = true;
+    return makesAssumptions;
+  }
+
+  /** Returns whether a check with assumptions can differ from one without. */
+  boolean hasMetAssumption() {
+    return hasMetAssumption;
+  }
+
+  @Override
+  public synchronized void changesOnlyInApply() {
+    changesOnlyInApply = true;
+  }
+
+  /** Returns whether the apply is certain to break an assumption. */
+  synchronized boolean refutesAssumptions() {
+    return changesOnlyInApply;
+  }
+
+  @Override
+  public synchronized void hasUnknownTasks() {
+    hasUnknownTasks = true;
+  }
+
+  /** Returns the least permission with which the apply cannot stop for the plan's sake. */
+  synchronized Permission needed() {
+    if (hasUnknownTasks || !undeclared.isEmpty()) {
+      return Permission.UNKNOWN;
+    }
+    return hasUnknown || mayHaveConsequences ? Permission.DECLARED : Permission.STRICT;
   }
 
   /** Records what is known before the run. */
@@ -210,13 +236,18 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     }
   }
 
-  private String digest(Object value) {
+  String digest(Object value) {
     return key.digest(hasOlderVariables ? Canonical.withoutKeyTypes(value) : Canonical.text(value));
   }
 
   @Override
   public synchronized void read(String file, Sha256 content) {
     digests.put(FILE + file, digest(content));
+  }
+
+  /** Returns whether the check has read another content of a file. */
+  synchronized boolean hasOther(String file, Sha256 content) {
+    return !digests.getOrDefault(FILE + file, digest(content)).equals(digest(content));
   }
 
   @Override
@@ -231,10 +262,21 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     ran.add(task);
     // Those of include_vars are in another file.
     task.args().forEachScalar(value -> source(value.place()));
-    Calls calls = tasks.computeIfAbsent(RecordedTask.of(result.host(), task), _ -> new Calls());
+    PlannedCalls calls =
+        tasks.computeIfAbsent(PlannedCalls.Key.of(result.host(), task), _ -> new PlannedCalls());
     Optional<String> declared = declaration.map(this::digest);
+    if (result.status() != Status.SKIPPED) {
+      notSkipped.add(List.of(result.host(), task.location().place()));
+    }
     if (result.status() == Status.OK) {
       declared.ifPresent(calls.inSync::add);
+      mayHaveConsequences |=
+          withChanges.contains(result.target())
+              && !result.printsMessage()
+              && declaration.filter(all -> !all.isEmpty()).isPresent();
+    }
+    if (!changes.isEmpty()) {
+      withChanges.add(result.target());
     }
     if (result.status() == Status.OK || result.status() == Status.SKIPPED) {
       return;
@@ -285,14 +327,71 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   /** Lets the task of a result change its host only with these digests of arguments. */
   synchronized void permitOnly(Result result, Set<String> declarations) {
-    Calls calls = new Calls();
+    PlannedCalls calls = new PlannedCalls();
     calls.planned.addAll(declarations);
-    tasks.put(RecordedTask.of(result.reported().host(), result.task()), calls);
+    tasks.put(PlannedCalls.Key.of(result.reported().host(), result.task()), calls);
   }
 
   /** Sets whether tasks that the check did not reach may change their hosts. */
   synchronized void permitUnreached(boolean permitted) {
     hasUnknown = permitted;
+  }
+
+  synchronized boolean permitsUnreached() {
+    return hasUnknown;
+  }
+
+  /**
+   * Returns the digests of the arguments of the results that are not ok, by the names of their
+   * tasks.
+   */
+  synchronized Map<String, Set<String>> argumentsByTask() {
+    Map<String, Set<String>> all = new TreeMap<>();
+    for (Result result : results.values()) {
+      result
+          .declaration()
+          .ifPresent(all.computeIfAbsent(taskName(result.reported()), _ -> new HashSet<>())::add);
+    }
+    return all;
+  }
+
+  /** Lets the tasks with these names change their hosts with any arguments. */
+  synchronized void permitAnyArguments(Set<String> taskNames) {
+    for (Result result : results.values()) {
+      if (taskNames.contains(taskName(result.reported()))) {
+        tasks.computeIfAbsent(
+                    PlannedCalls.Key.of(result.reported().host(), result.task()),
+                    _ -> new PlannedCalls())
+                .hasUnknownArguments =
+            true;
+      }
+    }
+  }
+
+  /** Returns whether a condition or an assertion may depend on the time. */
+  synchronized boolean decidesByTime() {
+    ran.forEach(unrecorded::add);
+    return ran.stream().anyMatch(unrecorded::decidesByTime);
+  }
+
+  /** Returns the tasks that may change a host, and that another check skips or does not reach. */
+  synchronized List<String> skippedBy(PlanRecorder other) {
+    return results.values().stream()
+        .filter(
+            each ->
+                !other.notSkipped.contains(
+                    List.of(each.reported().host(), each.task().location().place())))
+        .map(each -> taskName(each.reported()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the results that have ended the check on their hosts. */
+  synchronized List<TaskResult> failures() {
+    return results.values().stream()
+        .map(Result::reported)
+        .filter(each -> each.isFailure() && each.item().isEmpty())
+        .toList();
   }
 
   /**
@@ -346,61 +445,8 @@ final class PlanRecorder implements PlanGuard, InputObserver {
         .toList();
   }
 
-  /**
-   * Returns the hooks that permit only the changes recorded here, as long as their files are the
-   * same. A task whose changes are unknown may lead to tasks that the check did not reach, such as
-   * those of a rescue.
-   *
-   * @param onlyDeclared whether to permit only the calls whose arguments the check knew
-   * @param allowsUnknown whether a call may do what the check could not know
-   */
-  synchronized RunHooks permitting(boolean onlyDeclared, boolean allowsUnknown) {
-    Map<RecordedTask, Calls> reached = Map.copyOf(tasks);
-    Map<String, String> recorded = digests();
-    boolean more = hasUnknown && !onlyDeclared;
-    Set<String> moved = new ConcurrentSkipListSet<>();
-
-    InputObserver inputs =
-        (file, content) -> {
-          if (!recorded.getOrDefault(FILE + file, digest(content)).equals(digest(content))) {
-            moved.add(file);
-          }
-        };
-    PlanGuard guard =
-        new PlanGuard() {
-
-          @Override
-          public Optional<Diagnostic> rejection(HostName host, ModuleCall<?, ?> call) {
-            if (!moved.isEmpty()) {
-              return Optional.of(
-                  Diagnostic.error(
-                      "Plan outdated",
-                      "While the plan was applied, these files have changed: "
-                          + String.join(", ", moved)
-                          + ". Make a new plan."));
-            }
-            Calls calls = reached.get(RecordedTask.of(host, call.instance().task()));
-            String declaration = digest(call.declaration());
-            // The plan declares the newest packages, whichever the lists have by now.
-            if (allowsUnknown
-                && calls != null
-                && calls.inSync.contains(declaration)
-                && call.spec() instanceof Housekeeping.FollowsLists spec
-                && spec.followsLists()) {
-
-              return Optional.empty();
-            }
-            return (calls == null ? more : calls.permits(declaration, onlyDeclared))
-                ? Optional.empty()
-                : Optional.of(
-                    Diagnostic.error(
-                        "Change not in the plan",
-                        "The plan has no change by this task with these arguments on "
-                            + host
-                            + ", but it would change something now. Make a new plan."));
-          }
-        };
-    return RunHooks.NONE.withGuard(guard).withInputs(inputs);
+  synchronized Map<PlannedCalls.Key, PlannedCalls> calls() {
+    return Map.copyOf(tasks);
   }
 
   @Override
@@ -409,7 +455,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
         "if reached " + digest(List.of(host, task, call.declaration())),
         "the task \"%s\" on %s".formatted(task, host));
     tasks
-        .computeIfAbsent(RecordedTask.of(host, call.instance().task()), _ -> new Calls())
+        .computeIfAbsent(PlannedCalls.Key.of(host, call.instance().task()), _ -> new PlannedCalls())
         .conditional
         .add(digest(call.declaration()));
   }

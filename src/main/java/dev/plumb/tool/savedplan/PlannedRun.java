@@ -11,20 +11,17 @@ import dev.plumb.process.RefusedException;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.JsonLinesReport;
-import dev.plumb.value.Credentials;
+import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Saves a check as a plan, and applies a plan: checks again, compares all digests, claims the plan
@@ -35,17 +32,35 @@ import org.jspecify.annotations.Nullable;
 public record PlannedRun(
     PlanRunner runner, List<Playbook> playbooks, Supplier<LiveInventory> inventory) {
 
-  private static final int MAX_NAMED = 20;
-
   /** Checks the playbooks, saves the plan and returns the exit status. */
   public int save(PlanUse.Save use) {
+    return untilInterrupted(() -> checkAndSave(use));
+  }
+
+  /** Applies the plan and returns the exit status. */
+  public int apply(PlanUse.Apply use) {
+    return untilInterrupted(() -> compareAndApply(use));
+  }
+
+  private static int untilInterrupted(IntSupplier work) {
+    try {
+      return work.getAsInt();
+    } catch (PlanChecks.InterruptedCheckException _) {
+      return ExitStatus.INTERRUPTED.number();
+    }
+  }
+
+  private int checkAndSave(PlanUse.Save use) {
     ProcessEnvironment environment = runner.environment();
     refuseSecrets(use);
     PlanKey key = PlanKey.findOrCreate(environment);
-    PlanRecorder recorder = new PlanRecorder(key, ProcessEnvironment.version());
+    PlanValues values = PlanValues.fresh(key);
+    PlanChecks checks =
+        new PlanChecks(
+            runner, playbooks, inventory, key, ProcessEnvironment.version(), Optional.of(values));
     ByteArrayOutputStream events = new ByteArrayOutputStream();
     LiveInventory hosts = inventory.get();
-    recorder.inputs(playbooks, hosts.current(), runner.options());
+    PlanRecorder recorder = checks.recorder(hosts, false);
     String[] id = {""};
     int status =
         runner.check(
@@ -71,6 +86,23 @@ public record PlannedRun(
     }
     // The run may have used an option as a secret.
     refuseSecrets(use);
+    Optional<Value.Entries> assuming =
+        Optional.of(recorder)
+            .filter(PlanRecorder::hasMetAssumption)
+            .map(_ -> checks.check(true))
+            .filter(check -> check.failures().isEmpty())
+            .map(
+                check ->
+                    Value.object("digests", check.digests(), "declarations", check.declarations()));
+    Set<String> varying = values.hasRunPrograms() ? checks.varyingTasks(recorder, false) : Set.of();
+    if (!varying.isEmpty()) {
+      environment.printProblems(
+          List.of(
+              Diagnostic.warning(
+                  "Arguments not in the plan",
+                  Place.NONE,
+                  PlanRefusals.ofVarying(varying).strip())));
+    }
     // Runs of different control machines can begin at the same time.
     String unique = id[0] + "-" + UUID.randomUUID().toString().substring(0, 8);
     PlanFile plan =
@@ -80,10 +112,30 @@ public record PlannedRun(
             use.arguments(),
             recorder.digests(),
             recorder.declarations(),
+            Optional.of(values.stored()),
+            assuming,
             events.toString(StandardCharsets.UTF_8).lines().toList());
     String digest = plan.write(use.file(), key);
     environment.err().println("Plan saved in " + use.file() + ", digest " + digest);
+    if (!recorder.changedHosts().isEmpty()) {
+      environment
+          .err()
+          .println(
+              "To apply it:\n    "
+                  + command(use, varying.isEmpty() ? recorder.needed() : Permission.UNKNOWN));
+    }
     return status;
+  }
+
+  private static String command(PlanUse.Save use, Permission permission) {
+    String file = use.file().toString();
+    return ("plumb apply --plan "
+            + (file.matches("[\\w./@+=:,][\\w./@+=:,-]*")
+                ? file
+                : "'" + file.replace("'", "'\\''") + "'")
+            + " "
+            + permission.option())
+        .strip();
   }
 
   private void refuseSecrets(PlanUse.Save use) {
@@ -97,175 +149,102 @@ public record PlannedRun(
     }
   }
 
-  /** Applies the plan and returns the exit status. */
-  public int apply(PlanUse.Apply use) {
+  private int compareAndApply(PlanUse.Apply use) {
     ProcessEnvironment environment = runner.environment();
     PlanFile plan = PlanFile.readVerified(use.file(), use.approved(), environment);
-    boolean onlyDeclared = use.allowDeclared() && !use.allowUnknown();
-    if (!use.allowUnknown() && !onlyDeclared) {
-      refuseUnknown(plan);
+    Permission permission = Permission.of(use);
+    if (permission == Permission.STRICT
+        && !plan.unknown().isEmpty()
+        && !plan.withAssumptions().orElse(plan).unknown().isEmpty()) {
+      throw PlanRefusals.unknown(plan.unknown());
     }
     PlanClaim claim = new PlanClaim(plan.id(), runner, inventory);
     if (claim.isUsedHere()) {
       throw PlanClaim.alreadyUsed();
     }
     PlanKey key = PlanKey.findOrCreate(environment);
-    PlanRecorder now = new PlanRecorder(key, plan.version());
-    LiveInventory hosts = inventory.get();
-    now.inputs(playbooks, hosts.current(), runner.options());
-    Map<String, String> planned = now.comparable(plan, hosts.current(), runner.options());
-    compare(planned, now.digests(), now.digests().keySet());
-    Event.RunEnded checked = runner.checkSilently(playbooks, hosts, now.recording());
-    if (checked.interrupted()) {
-      return ExitStatus.INTERRUPTED.number();
+    PlanChecks checks =
+        new PlanChecks(
+            runner,
+            playbooks,
+            inventory,
+            key,
+            plan.version(),
+            plan.values().map(stored -> PlanValues.read(stored, key)));
+    PlanComparison comparison = new PlanComparison(checks, plan, permission);
+    // The versions that kept no values made all assumptions.
+    PlanRecorder now = comparison.check(plan.values().isEmpty());
+    Optional<PlanRecorder> assuming =
+        plan.withAssumptions()
+            .map(other -> new PlanComparison(checks, other, permission).check(true));
+    requireSuitableTime(checks, now);
+    List<String> unreviewed =
+        use.reviewed()
+            .map(directory -> ReviewedPlans.lacking(now, directory, environment))
+            .orElse(List.of());
+    if (!unreviewed.isEmpty()) {
+      throw PlanRefusals.unreviewed(unreviewed);
     }
-    TreeSet<String> names = new TreeSet<>(plan.digests().keySet());
-    names.addAll(now.digests().keySet());
-    if (!plan.version().equals(ProcessEnvironment.version())) {
-      Set<String> housekeeping = PlanOfOtherVersion.housekeeping(plan);
-      Set<String> current = now.digests().keySet();
-      names.removeIf(
-          name ->
-              !current.contains(name)
-                  && housekeeping.contains(name.replaceFirst(", run \\d+$", "")));
-      names.removeAll(new OtherCertainty(plan, now).reconcile());
-      names.removeAll(sameButForCommands(plan, now, use.allowUnknown()));
-    }
-    compare(planned, now.digests(), names);
-    use.reviewed()
-        .ifPresent(
-            directory -> refuseUnreviewed(ReviewedPlans.lacking(now, directory, environment)));
-    if (onlyDeclared) {
-      List<String> undeclared = new ArrayList<>(now.undeclared(plan));
-      if (!plan.version().equals(ProcessEnvironment.version())) {
-        undeclared.removeAll(PlanOfOtherVersion.skippedTasks(plan));
-      }
-      refuseUndeclared(undeclared);
-    }
+    PlanRecorder permitted = permitted(plan, now, assuming, permission);
     // The check may have changed its inventory, and somebody its files.
     LiveInventory unchanged = inventory.get();
-    PlanRecorder last = new PlanRecorder(key, plan.version());
-    last.inputs(playbooks, unchanged.current(), runner.options());
-    compare(planned, last.digests(), last.digests().keySet());
-    if (runner.options().mode() == Mode.APPLY) {
-      claim.on(now.changedHosts());
+    comparison.requireSameInputs(checks.recorder(unchanged, false), unchanged);
+    PlanPermissions permissions = new PlanPermissions(permitted, permission);
+    if (runner.options().mode() != Mode.APPLY) {
+      return runner.run(playbooks, unchanged, permissions.hooks());
     }
-    return runner.run(
-        playbooks,
-        unchanged,
-        now.permitting(onlyDeclared, use.allowDeclared() || use.allowUnknown()));
-  }
-
-  /** Returns the tasks that make the changes of a plan of another version with other commands. */
-  private Set<String> sameButForCommands(PlanFile plan, PlanRecorder now, boolean allowUnknown) {
-    PlanOfOtherVersion other = new PlanOfOtherVersion(plan, now);
-    Set<String> same = new TreeSet<>();
-    List<String> unproven = new ArrayList<>();
-    now.digests()
-        .forEach(
-            (name, digest) -> {
-              if (!digest.equals(plan.digests().get(name))) {
-                switch (other.judge(name)) {
-                  case SAME -> same.add(name);
-                  case UNPROVEN -> unproven.add(name);
-                  case DIFFERENT -> {}
-                }
-              }
-            });
-    if (!unproven.isEmpty()) {
-      String summary = "Arguments not in the plan";
-      String detail =
-          "These tasks report the planned changes, but they use values that can have changed, such as results or env(). A plan of plumb %s cannot show that they are the same:\n%s"
-              .formatted(plan.version(), list(unproven));
-      if (!allowUnknown) {
-        throw new RefusedException(
-            ExitStatus.REFUSED,
-            summary,
-            detail + "Make a new plan or, to run them nevertheless:\n    --allow-unknown");
+    claim.on(now.changedHosts());
+    boolean isDone = false;
+    try {
+      int status = runner.run(playbooks, unchanged, permissions.hooks());
+      isDone = status == ExitStatus.DONE.number();
+      return status;
+    } finally {
+      if (!isDone && !permissions.hasChanged()) {
+        claim.release(now.changedHosts());
       }
-      runner
-          .environment()
-          .printProblems(List.of(Diagnostic.warning(summary, Place.NONE, detail.strip())));
-      same.addAll(unproven);
-    }
-    return same;
-  }
-
-  private static void refuseUnknown(PlanFile plan) {
-    List<String> unknown =
-        plan.digests().entrySet().stream()
-            .filter(entry -> entry.getValue().startsWith("unknown "))
-            .map(Map.Entry::getKey)
-            .toList();
-    if (!unknown.isEmpty()) {
-      throw new RefusedException(
-          ExitStatus.REFUSED,
-          "Plan with unknown changes",
-          "The changes of these tasks are known only when they run:\n"
-              + list(unknown)
-              + "To run them with the arguments that the plan shows:\n    --allow-declared\n"
-              + "To run them nevertheless, and the includes and rescues that they lead to:\n    --allow-unknown");
     }
   }
 
-  private static void compare(
-      Map<String, String> planned, Map<String, String> now, Set<String> names) {
-    List<String> moved =
-        names.stream()
-            .filter(
-                name ->
-                    !Optional.ofNullable(planned.get(name))
-                        .equals(Optional.ofNullable(now.get(name))))
-            .map(name -> name + difference(planned.get(name), now.get(name)))
-            .toList();
-    if (!moved.isEmpty()) {
-      throw new RefusedException(
-          ExitStatus.REFUSED,
-          "Plan outdated",
-          "Since the plan was made, these have changed:\n" + list(moved) + "Make a new plan.");
+  /** The time of a plan must not get it past a condition, such as a maintenance window. */
+  private static void requireSuitableTime(PlanChecks checks, PlanRecorder now) {
+    if (checks.values().isPresent() && now.decidesByTime()) {
+      PlanRecorder present = checks.checkAtPresent();
+      List<String> skipped = now.skippedBy(present);
+      if (!skipped.isEmpty() || !present.failures().isEmpty()) {
+        throw PlanRefusals.otherTime(skipped, present.failures());
+      }
     }
   }
 
-  /** Describes how the result of a task differs; of other digests nothing is known. */
-  private static String difference(@Nullable String planned, @Nullable String now) {
-    String before = status(planned);
-    String after = status(now);
-    return before.equals(after) ? "" : ": planned " + before + ", now " + after;
-  }
-
-  private static String status(@Nullable String digest) {
-    return digest == null
-        ? "none"
-        : digest.contains(" ") ? digest.replaceFirst(" .*", "") : "other";
-  }
-
-  private static String list(List<String> names) {
-    return names.stream()
-            .limit(MAX_NAMED)
-            .map(name -> "    " + Credentials.mask(name) + "\n")
-            .collect(Collectors.joining())
-        + (names.size() > MAX_NAMED ? "    and %d more\n".formatted(names.size() - MAX_NAMED) : "");
-  }
-
-  private static void refuseUndeclared(List<String> tasks) {
-    if (!tasks.isEmpty()) {
-      throw new RefusedException(
-          ExitStatus.REFUSED,
-          "Arguments not in the plan",
-          "The plan does not show the arguments that these tasks would get:\n"
-              + list(tasks)
-              + "To run them nevertheless:\n    --allow-unknown");
+  /**
+   * Returns the check that the apply is held to. If the options do not cover what the plan leaves
+   * unknown, it is the one with assumptions: as long as they hold, nothing else happens.
+   */
+  private static PlanRecorder permitted(
+      PlanFile plan, PlanRecorder now, Optional<PlanRecorder> assuming, Permission permission) {
+    Optional<RefusedException> refusal = refusal(plan, now, permission);
+    if (refusal.isEmpty()) {
+      return now;
     }
+    return assuming
+        .filter(_ -> !now.refutesAssumptions())
+        .filter(check -> refusal(plan.withAssumptions().orElseThrow(), check, permission).isEmpty())
+        .orElseThrow(refusal::get);
   }
 
-  private static void refuseUnreviewed(List<String> tasks) {
-    if (!tasks.isEmpty()) {
-      throw new RefusedException(
-          ExitStatus.REFUSED,
-          "Changes not reviewed",
-          "No reviewed plan has the changes of these tasks:\n"
-              + list(tasks)
-              + "Read this plan, and apply it without --reviewed.");
+  private static Optional<RefusedException> refusal(
+      PlanFile plan, PlanRecorder now, Permission permission) {
+    if (permission == Permission.STRICT && !plan.unknown().isEmpty()) {
+      return Optional.of(PlanRefusals.unknown(plan.unknown()));
     }
+    List<String> undeclared =
+        new ArrayList<>(permission == Permission.DECLARED ? now.undeclared(plan) : List.of());
+    if (!undeclared.isEmpty() && !plan.version().equals(ProcessEnvironment.version())) {
+      undeclared.removeAll(PlanOfOtherVersion.skippedTasks(plan));
+    }
+    return undeclared.isEmpty()
+        ? Optional.empty()
+        : Optional.of(PlanRefusals.undeclared(undeclared));
   }
 }

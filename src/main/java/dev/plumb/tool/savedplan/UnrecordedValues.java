@@ -1,5 +1,6 @@
 package dev.plumb.tool.savedplan;
 
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Inherited;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Task;
@@ -27,6 +28,7 @@ final class UnrecordedValues {
       Pattern.compile(
           "\\b(env|file|fileglob|first_found|lookup|now|password|pipe|q|query|template|varnames)\\s*\\("
               + "|\\b(expanduser|random|realpath|shuffle|strftime|\\w*date_time)\\b|\\.now\\b|\\bvars\\s*\\[");
+  private static final Pattern TIME = Pattern.compile("\\b(now|strftime|pipe|\\w*date_time)\\b");
   private static final Pattern WORD = Pattern.compile("\\w+");
 
   private final Map<String, Set<String>> templatesByVariable = new HashMap<>();
@@ -65,15 +67,30 @@ final class UnrecordedValues {
     keywords.become().user().ifPresent(values::add);
     keywords.options().delegateTo().ifPresent(values::add);
 
-    Deque<String> open = new ArrayDeque<>(templates(values));
+    return reach(templates(values), SOURCE, unrecordedVariables);
+  }
+
+  /** Returns whether a condition of a task, or an assertion, can use the time. */
+  boolean decidesByTime(Task task) {
+    List<Value> conditions = new ArrayList<>(task.failedWhen().orElse(List.of()));
+    task.inherited().when().forEach(condition -> conditions.add(condition.expression()));
+    if (task.has(ModuleTrait.TAKES_EXPRESSIONS)) {
+      task.args().forEachScalar(conditions::add);
+    }
+    return reach(conditions.stream().map(Value::toString).toList(), TIME, Set.of());
+  }
+
+  /** Returns whether texts lead to one that has a pattern, or to one of some variables. */
+  private boolean reach(List<String> texts, Pattern source, Set<String> variables) {
+    Deque<String> open = new ArrayDeque<>(texts);
     Set<String> followed = new HashSet<>();
     while (!open.isEmpty()) {
       String template = open.pop();
-      if (SOURCE.matcher(template).find()) {
+      if (source.matcher(template).find()) {
         return true;
       }
       for (String word : WORD.matcher(template).results().map(MatchResult::group).toList()) {
-        if (unrecordedVariables.contains(word)) {
+        if (variables.contains(word)) {
           return true;
         }
         if (followed.add(word)) {

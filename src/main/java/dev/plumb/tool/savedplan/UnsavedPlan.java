@@ -2,11 +2,14 @@ package dev.plumb.tool.savedplan;
 
 import dev.plumb.engine.RunHooks;
 import dev.plumb.process.ProcessEnvironment;
+import java.util.Optional;
 
 /** A plan that the process which makes it applies at once, as with {@code --allow-unknown}. */
 public final class UnsavedPlan {
+  private final PlanKey key = PlanKey.temporary();
   private final PlanRecorder recorder =
-      new PlanRecorder(PlanKey.temporary(), ProcessEnvironment.version());
+      new PlanRecorder(
+          key, ProcessEnvironment.version(), Optional.of(PlanValues.fresh(key)), false);
 
   /** Returns the hooks of the check. */
   public RunHooks recording() {
@@ -15,6 +18,6 @@ public final class UnsavedPlan {
 
   /** Returns the hooks of the apply that follows the check. */
   public RunHooks permitting() {
-    return recorder.permitting(false, true);
+    return new PlanPermissions(recorder, Permission.UNKNOWN).hooks();
   }
 }

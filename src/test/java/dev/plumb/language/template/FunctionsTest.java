@@ -9,6 +9,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.language.function.ControllerAccess;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.language.template.function.ExpressionFunction;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.YamlReader;
@@ -77,7 +78,7 @@ class FunctionsTest {
         }
 
         @Override
-        public String password(String path, String folder, int length) {
+        public String password(String path, String folder, int length, VaryingValues varying) {
           return "x".repeat(length);
         }
       };

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.language.function.ControllerAccess;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.language.template.function.ExpressionFunction;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
@@ -95,7 +96,7 @@ class SecretFormsTest {
           }
 
           @Override
-          public String password(String path, String folder, int length) {
+          public String password(String path, String folder, int length, VaryingValues varying) {
             throw new IllegalArgumentException("none");
           }
 

@@ -136,7 +136,7 @@ class PlansTest {
   }
 
   @Test
-  void refusesAChangeThatOnlyTheApplyFinds() throws IOException {
+  void carriesOutAChangeThatOnlyTheApplyFinds() throws IOException {
     write("a.txt", "one");
     write(
         "site.yml",
@@ -150,13 +150,9 @@ class PlansTest {
         """
             .formatted(folder));
     plan();
-    assertThat(apply("--allow-unknown")).isEqualTo(6);
-    assertThat(output()).contains("refused      a  in sync", "Error: Change not in the plan");
-    assertThat(folder.resolve("a.txt")).hasSameTextualContentAs(folder.resolve("hosts.yml"));
-    write("site.yml", Files.readString(folder.resolve("site.yml")).replace("cp ", "ls "));
-    write("a.txt", "one");
-    plan();
     assertThat(apply("--allow-unknown")).isZero();
+    assertThat(output()).contains("not in the plan: a consequence");
+    assertThat(folder.resolve("a.txt")).hasContent("one");
     assertThat(folder.resolve("handled")).exists();
   }
 
@@ -370,22 +366,6 @@ class PlansTest {
     write("vars.yml", "v: b");
     assertThat(apply("--allow-unknown")).as(output()).isEqualTo(6);
     assertThat(output()).contains("Plan outdated");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "{copy: {dest: %1$s/kept, content: \"${ansible_check_mode?c}\"}}",
-        "{command: 'true'}, {file: {path: %1$s/kept, state: absent}, when: '!ansible_check_mode'}",
-        "{shell: 'printf kept >kept'}, {copy: {dest: '%1$s/${item}', content: ''}, loop: [kept, new]}"
-      })
-  void refusesCallsThatWereNotReviewed(String tasks) throws IOException {
-    write("site.yml", "- {hosts: a, tasks: [%s]}".formatted(tasks.formatted(folder)));
-    write("kept", tasks.contains("loop") ? "" : "kept");
-    plan();
-    assertThat(apply("--allow-unknown")).as(output()).isEqualTo(6);
-    assertThat(output()).contains("Change not in the plan");
-    assertThat(folder.resolve("kept")).hasContent("kept");
   }
 
   @Test

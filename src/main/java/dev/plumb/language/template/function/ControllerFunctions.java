@@ -1,5 +1,6 @@
 package dev.plumb.language.template.function;
 
+import dev.plumb.language.function.ControllerAccess;
 import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
@@ -57,7 +58,8 @@ public final class ControllerFunctions {
                           .password(
                               PathFunctions.expandUser(args.get(0).toString(), caller),
                               caller.folder(),
-                              Arguments.whole(args, 1, 20)))),
+                              Arguments.whole(args, 1, 20),
+                              caller.varying()))),
           new ExpressionFunction(
               "template(path)",
               "Renders a template file of the control machine with the variables of the task. It is"
@@ -113,12 +115,15 @@ public final class ControllerFunctions {
                   + " without trailing whitespace.",
               "pipe('git rev-parse HEAD')",
               "",
-              (args, caller) ->
-                  Value.text(
-                      caller
-                          .controller()
-                          .output(args.getFirst().toString(), caller.folder())
-                          .stripTrailing())),
+              (args, caller) -> {
+                String command = args.getFirst().toString();
+                ControllerAccess machine = caller.controller();
+                return Value.text(
+                    caller
+                        .varying()
+                        .output(command, () -> machine.output(command, caller.folder()))
+                        .stripTrailing());
+              }),
           new ExpressionFunction(
               "varnames(regex, ...)",
               "Returns the names of all variables in which one of the regular expressions finds a"

@@ -1,6 +1,7 @@
 package dev.plumb.language.template.function;
 
 import dev.plumb.language.function.ControllerAccess;
+import dev.plumb.language.function.VaryingValues;
 import dev.plumb.language.function.python.CallArgs;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ public record ExpressionFunction(
   /** The context of the call. */
   public interface Caller {
     ControllerAccess controller();
+
+    VaryingValues varying();
 
     /** Calls a filter of the library that both languages share. */
     Value filter(String name, CallArgs args);

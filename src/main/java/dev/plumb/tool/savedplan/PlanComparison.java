@@ -1,0 +1,139 @@
+package dev.plumb.tool.savedplan;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.RefusedException;
+import dev.plumb.project.inventory.LiveInventory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the hosts again, and refuses a plan unless the check finds what the plan has recorded. */
+record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
+
+  /** Returns the check, which is equal to the plan. */
+  PlanRecorder check(boolean makesAssumptions) {
+    LiveInventory hosts = checks.inventory().get();
+    PlanRecorder now = checks.recorder(hosts, makesAssumptions);
+    Map<String, String> planned = requireSameInputs(now, hosts);
+    checks.run(hosts, now);
+    Map<String, String> current = now.digests();
+    TreeSet<String> names = new TreeSet<>(plan.digests().keySet());
+    names.addAll(current.keySet());
+    if (!plan.version().equals(ProcessEnvironment.version())) {
+      Set<String> housekeeping = PlanOfOtherVersion.housekeeping(plan);
+      names.removeIf(
+          name ->
+              !current.containsKey(name)
+                  && housekeeping.contains(name.replaceFirst(", run \\d+$", "")));
+      names.removeAll(new OtherCertainty(plan, now).reconcile());
+      names.removeAll(sameButForCommands(now));
+    }
+    Map<String, String> found = now.digests();
+    names.removeIf(name -> Objects.equals(planned.get(name), found.get(name)));
+    if (!names.isEmpty() && !haveVaryingArguments(names, now, makesAssumptions)) {
+      throw PlanRefusals.outdated(differences(planned, found, names), now.failures());
+    }
+    return now;
+  }
+
+  /**
+   * Compares what is known before a check, and returns the plan's digests as this version has them.
+   */
+  Map<String, String> requireSameInputs(PlanRecorder now, LiveInventory hosts) {
+    Map<String, String> planned = now.comparable(plan, hosts.current(), checks.runner().options());
+    Map<String, String> found = now.digests();
+    List<String> differences = differences(planned, found, found.keySet());
+    if (!differences.isEmpty()) {
+      throw PlanRefusals.outdated(differences, List.of());
+    }
+    return planned;
+  }
+
+  /** Returns whether all differences are of tasks that differ between any two checks. */
+  private boolean haveVaryingArguments(
+      Set<String> names, PlanRecorder now, boolean makesAssumptions) {
+    Map<String, PlanRecorder.Result> results = now.results();
+    Set<String> tasks = new TreeSet<>();
+    for (String name : names) {
+      PlanRecorder.Result result = results.get(name);
+      if (result == null
+          || !status(plan.digests().get(name)).equals(result.reported().status().toString())
+          || Objects.equals(plan.declarations().get(name), result.declaration().orElse(null))) {
+        return false;
+      }
+      tasks.add(PlanRecorder.taskName(result.reported()));
+    }
+    if (!checks.varyingTasks(now, makesAssumptions).containsAll(tasks)) {
+      return false;
+    }
+    if (permission != Permission.UNKNOWN) {
+      throw PlanRefusals.varying(tasks);
+    }
+    now.permitAnyArguments(tasks);
+    return true;
+  }
+
+  /** Returns the tasks that make the changes of a plan of another version with other commands. */
+  private Set<String> sameButForCommands(PlanRecorder now) {
+    PlanOfOtherVersion other = new PlanOfOtherVersion(plan, now);
+    Set<String> same = new TreeSet<>();
+    List<String> unproven = new ArrayList<>();
+    now.digests()
+        .forEach(
+            (name, digest) -> {
+              if (!digest.equals(plan.digests().get(name))) {
+                switch (other.judge(name)) {
+                  case SAME -> same.add(name);
+                  case UNPROVEN -> unproven.add(name);
+                  case DIFFERENT -> {}
+                }
+              }
+            });
+    if (!unproven.isEmpty()) {
+      String summary = "Arguments not in the plan";
+      String detail =
+          "These tasks report the planned changes, but they use values that can have changed, such as results or env(). A plan of plumb %s cannot show that they are the same:\n%s"
+              .formatted(plan.version(), PlanRefusals.list(unproven));
+      if (permission != Permission.UNKNOWN) {
+        throw new RefusedException(
+            ExitStatus.REFUSED,
+            summary,
+            detail + "Make a new plan or, to run them nevertheless:\n    --allow-unknown");
+      }
+      checks
+          .runner()
+          .environment()
+          .printProblems(List.of(Diagnostic.warning(summary, Place.NONE, detail.strip())));
+      same.addAll(unproven);
+    }
+    return same;
+  }
+
+  private static List<String> differences(
+      Map<String, String> planned, Map<String, String> now, Set<String> names) {
+    return names.stream()
+        .filter(name -> !Objects.equals(planned.get(name), now.get(name)))
+        .map(name -> name + difference(planned.get(name), now.get(name)))
+        .toList();
+  }
+
+  /** Describes how the result of a task differs; of other digests nothing is known. */
+  private static String difference(@Nullable String planned, @Nullable String now) {
+    String before = status(planned);
+    String after = status(now);
+    return before.equals(after) ? "" : ": planned " + before + ", now " + after;
+  }
+
+  private static String status(@Nullable String digest) {
+    return digest == null
+        ? "none"
+        : digest.contains(" ") ? digest.replaceFirst(" .*", "") : "other";
+  }
+}
