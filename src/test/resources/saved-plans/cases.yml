@@ -70,6 +70,12 @@
   earlier: [file: {path: /srv/plan/a.txt, state: absent}, copy: {dest: /srv/plan/a.txt, content: b}]
   tasks: [acl: {path: /srv/plan/a.txt, etype: user, entity: daemon, permissions: r, state: present}]
   effects: [removes /srv/plan/a.txt, "grants user:daemon:r on /srv/plan/a.txt"]
+- input: a mode that masks its entry
+  needs: tools
+  given: echo a >a.txt
+  earlier: [file: {path: /srv/plan/a.txt, mode: "0600"}]
+  tasks: [acl: {path: /srv/plan/a.txt, etype: user, entity: daemon, permissions: r, state: present}]
+  effects: ["grants user:daemon:r on /srv/plan/a.txt"]
 - input: the owner of its program
   given: cp /bin/true program
   earlier: [file: {path: /srv/plan/program, owner: daemon}]
@@ -135,6 +141,43 @@
   earlier: [service: {name: plan, state: stopped}]
   tasks: [{systemd: {name: plan}, register: unit}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "unit.status.ActiveState != 'active'"}]
   effects: [stops plan]
+- input: its registered unit is started
+  ansible: true
+  given: add_unit plan '/bin/sleep 9999'; systemctl stop plan
+  earlier: [service: {name: plan, state: started}]
+  tasks: [{systemd: {name: plan, masked: false}, register: unit}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "unit.status.ActiveState == 'active'"}]
+  effects: []
+- input: the shell of its registered user
+  ansible: true
+  given: userdel -r plan-r; groupdel plan-g; groupadd -g 4100 plan-g; useradd -m -u 4200 -s /bin/sh plan-r
+  earlier: [user: {name: plan-r, shell: /bin/false}]
+  tasks: [{user: {name: plan-r}, register: it}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "it.shell == '/bin/false'"}]
+  effects: []
+- input: the number of its registered group
+  ansible: true
+  given: userdel -r plan-r; groupdel plan-g; groupadd -g 4100 plan-g; useradd -m -u 4200 -s /bin/sh plan-r
+  earlier: [group: {name: plan-g, gid: 4101}]
+  tasks: [{group: {name: plan-g}, register: it}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "it.gid == 4101"}]
+  effects: []
+- input: the owner of a home
+  ansible: true
+  given: userdel -r plan-r; groupdel plan-g; groupadd -g 4100 plan-g; useradd -m -u 4200 -s /bin/sh plan-r
+  earlier: [user: {name: plan-r, uid: 4201}]
+  tasks: [{stat: {path: /home/plan-r}, register: it}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "it.stat.uid == 4201"}]
+  effects: []
+- input: the members of a group
+  ansible: true
+  given: userdel -r plan-r; groupdel plan-g; groupadd -g 4100 plan-g; useradd -m -u 4200 -s /bin/sh plan-r
+  earlier: [user: {name: plan-r, groups: [plan-g]}]
+  tasks: [getent: {database: group}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "'plan-r' in getent_group['plan-g'][2]"}]
+  effects: []
+- input: a handler that no check runs
+  ansible: true
+  given: add_unit plan '/bin/sleep 9999'; systemctl start plan
+  earlier: [{copy: {dest: /srv/plan/a.txt, content: b}}]
+  tasks: [{copy: {dest: /srv/plan/a.txt, content: a}, notify: restart}]
+  handlers: [{name: restart, service: {name: plan, state: restarted}, when: not ansible_check_mode}]
+  effects: [restarts plan]
 - input: a new user
   ansible: true
   earlier: [user: {name: plan-fact, create_home: false}]
@@ -286,6 +329,23 @@
   between: apt-get install -qq --allow-downgrades plan-new=1; sed -i '/^Version. 2/s/2/0/' /var/lib/apt/lists/*_Packages; rm -f /var/cache/apt/*.bin; touch -d '2 hours ago' /var/lib/apt/lists /var/lib/apt/lists/*_Packages
   earlier: [copy: {dest: /srv/plan/a.txt, content: a}]
   tasks: [{apt: {name: plan-new, state: latest, cache_valid_time: 3600}, notify: afterwards, register: new}, {command: "true", when: new.changed}]
+  handlers: [{name: afterwards, command: "true"}]
+  effects: []
+- input: its lists get a newer version, and nothing else changes
+  ansible: true
+  needs: repository
+  given: only_repository
+  between: apt-get install -qq --allow-downgrades plan-new=1; sed -i '/^Version. 2/s/2/0/' /var/lib/apt/lists/*_Packages; rm -f /var/cache/apt/*.bin; touch -d '2 hours ago' /var/lib/apt/lists /var/lib/apt/lists/*_Packages
+  earlier: []
+  tasks: [apt: {upgrade: dist, update_cache: true}]
+  effects: []
+- input: the age of the lists, for the newest package with a handler
+  strict: true
+  housekeeping: true
+  needs: repository
+  given: only_repository
+  earlier: [apt: {update_cache: true}, copy: {dest: /srv/plan/a.txt, content: a}]
+  tasks: [{apt: {name: plan-new, state: latest}, notify: afterwards}]
   handlers: [{name: afterwards, command: "true"}]
   effects: []
 - input: a package is no longer held

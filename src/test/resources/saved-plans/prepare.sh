@@ -80,6 +80,7 @@ clean_up() {
   rm -rf /srv/plan /etc/systemd/system/plan* /etc/cron.d/plan /etc/sudoers.d/plan /etc/ssh/sshd_config.d/plan.conf /var/lib/plumb/managed
   systemctl daemon-reload
   for name in $(getent passwd | sed -n 's/^\(plan-[^:]*\):.*/\1/p'); do userdel -r "$name"; done
+  groupdel plan-g
   iptables -F PLAN && iptables -X PLAN
   [ ! -L /srv/given/a.device ] || detach_devices
 } >/dev/null 2>&1

@@ -190,7 +190,7 @@ class ReleasedPlansTest {
     project.run("plan", tasks, "-o", project.path("now.plan"));
     String content =
         withOtherCommands()
-            .replaceFirst(",\"declarations\":\\{.*}}", "}")
+            .replaceFirst(",\"declarations\":.*", "}")
             .replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"0.1.0\"");
 
     assertThat(check(signed("old.plan", content))).as(project::output).isEqualTo(status);

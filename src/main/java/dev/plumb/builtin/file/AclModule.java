@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Manages an entry in the access control list of a file. */
 public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Found> {
@@ -181,6 +182,16 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
                 spec.state() == State.QUERY ? PathUse.Access.NEEDS : PathUse.Access.ADJUSTS,
                 spec.path())
             .withTree(spec.recursive()));
+  }
+
+  /** The mode's bits for the group are the mask of the entries. */
+  @Override
+  public Footprint footprint(Spec spec, Found found) {
+    return Footprint.NONE.with(
+        footprint(spec)
+            .paths()
+            .getFirst()
+            .withPermissions(Set.of(PathUse.Permission.PART_OF_MODE)));
   }
 
   @Override
