@@ -46,8 +46,11 @@ class Difference:
         return f'lines of {where} in "{self.ansible.task}" on {self.ansible.host}: Ansible {self.ansible.lines()[:12]}; plumb {ours}'
 
 
-def of_ansible(output: str) -> list[FileDiff]:
-    """Returns the diffs of files. Those of attributes, of `no_log` and of other things than files are left out."""
+def of_ansible(output: str, unnamed: bool = False) -> list[FileDiff]:
+    """Returns the diffs of files. Those of attributes and of `no_log` are left out.
+
+    So are those without a name, unless `unnamed` is set: some are of a file, as with pam_limits, and others of a host name or a mode.
+    """
     lines = output.split("\n")
     found: list[FileDiff] = []
     waiting: list[tuple[str | None, tuple[str, ...], tuple[str, ...]]] = []
@@ -64,7 +67,7 @@ def of_ansible(output: str) -> list[FileDiff]:
         elif line.startswith("--- before") and at < len(lines) and lines[at].startswith("+++ after"):
             before, after = line.partition(": ")[2], lines[at].partition(": ")[2]
             added, removed, at = _hunks(lines, at + 1)
-            if (before or after) and not before.endswith("(file attributes)") and "Diff output has been hidden" not in "".join(added):
+            if (before or after or unnamed) and not before.endswith("(file attributes)") and "Diff output has been hidden" not in "".join(added):
                 # Without a former file, the other header names the source of a copy.
                 path = (after if before == "/dev/null" else before).removesuffix(" (content)")
                 waiting.append((path if path.startswith("/") else None, added, removed))
@@ -77,9 +80,16 @@ def of_plumb(jsonl: str) -> list[FileDiff]:
     for event in (json.loads(line) for line in jsonl.split("\n") if line):
         for diff in event.get("diffs", []):
             lines = diff.split("\n")
-            added, removed, _ = _hunks(lines, 2)
-            if added or removed:
-                found.append(FileDiff(event["host"], event["task"], lines[0].removeprefix("--- ").removesuffix(" (before)"), added, removed))
+            at = 0
+            # One change can have several files, and notes between them.
+            while at < len(lines):
+                header = lines[at]
+                added, removed, end = _hunks(lines, at + 2)
+                if header.startswith("--- ") and (added or removed):
+                    found.append(FileDiff(event["host"], event["task"], header[4:].removesuffix(" (before)"), added, removed))
+                    at = end
+                else:
+                    at += 1
     return found
 
 

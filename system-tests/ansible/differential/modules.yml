@@ -2,6 +2,7 @@
 # task, chosen at random; null adds nothing. HERE is the directory of the case (see "prepare"), NN its number, and "RAW 0644" the text 0644 without quotes.
 # plain: no odd names of directories; before: shell commands before all cases; prepare: alternatives in the directory of a case;
 # result: the returned values to compare; always: a pattern of the tasks that change in every run.
+# diffs: Ansible prints the lines of files, which are compared too.
 # shared: the cases change the same thing, so that a check and a second run have other results.
 # on purpose: intended differences, each with its reason, as a pattern of the task and, in the next line, the difference.
 
@@ -52,6 +53,7 @@ set_fact:
   - {pattern: 'Ansible null; plumb "-"', reason: a converted default applies to null}
 
 template:
+  diffs: true
   arguments:
   - src: [page.j2, page.j2, plain.conf, vars.j2, sub/loop.j2, none.j2, header.j2]
   - dest: [HERE/new, HERE/file, HERE/link, HERE/dir, HERE/dir/, HERE/none/new, "HERE/-odd é'\"$x", HERE/crlf, HERE/dangling]
@@ -66,6 +68,7 @@ template:
   - {pattern: '"src": "page.j2", "dest": "[^\n]*/dir/?"[^\n]*\n.*/page', reason: the name in a directory has no extension of templates}
 
 copy:
+  diffs: true
   arguments:
   - [{content: ''}, {content: a}, {content: "a\r\nb\n"}, {content: "é $x ~"}, {content: {a: [1, "é"]}}, {content: [1, 2]}, {content: "RAW 10"}, {content: "RAW true"}, {content: "RAW 007"}, {src: plain}, {src: latin}, {src: tree}, {src: tree/}, {src: "odd é'$x"}, {src: none},
      {src: HERE/file, remote_src: true}, {src: HERE/dir, remote_src: true}, {src: HERE/dir/, remote_src: true}, {src: HERE/link, remote_src: true}, {src: HERE/run, remote_src: true}, {src: HERE/none, remote_src: true}, {src: HERE/latin, remote_src: true}]
@@ -102,6 +105,7 @@ fail:
   result: [r.failed, r.msg, r.skipped]
 
 lineinfile:
+  diffs: true
   arguments:
   - path: [HERE/lines, HERE/lines, HERE/lines, HERE/file, HERE/crlf, HERE/latin, HERE/empty, HERE/none, HERE/link, "HERE/-odd é'\"$x"]
   - [{line: a=1}, {line: a=5, regexp: '^a='}, {line: a=5, regexp: '^\s*a\s*='}, {line: "a='x' \"y\" $z \\1", regexp: ^b}, {line: '  a=3'}, {line: 'b = x y ', regexp: '^b\b.*$'}, {line: c=1, regexp: ^c}, {line: 'x\1y', regexp: '^(a)=', backrefs: true}, {line: '\g<1>9', regexp: '^(b ?=)', backrefs: true},
@@ -263,6 +267,7 @@ git:
   - {pattern: '"repo": "/srv[^\n]*\n(Ansible changed: ; plumb ok|r\d+.changed: Ansible true)', reason: "the URL of a local repository stays a path; Ansible adds file://"}
 
 replace:
+  diffs: true
   arguments:
   - path: [HERE/lines, HERE/lines, HERE/file, HERE/crlf, HERE/latin, HERE/empty, HERE/none, HERE/link, HERE/dir, "HERE/-odd é'\"$x"]
   - [{regexp: a, replace: "é'\"$1"}, {regexp: '^(a)=(\d)$', replace: '\2=\1'}, {regexp: '(?s)a.*b'}, {regexp: '\n{2,}', replace: "\n"}, {regexp: '^', replace: '#'}, {regexp: '$', replace: ';'}, {regexp: '(?i)END\Z', replace: x}, {regexp: '\r', replace: ''}, {regexp: '(?P<x>b)\s*=', replace: '\g<x>:'}, {regexp: '(?<=a)=', replace: '\n'}, {regexp: none}, {regexp: 'a|b', replace: "\\\\"}, {regexp: '[^\x00-\x7f]+', replace: e}, {regexp: '(', replace: x}, {regexp: 'x*', replace: '-'}, {regexp: '(x)?y', replace: '[\1]'}, {regexp: '\bb\b', replace: '\t'}]
@@ -277,6 +282,7 @@ replace:
   - {pattern: '"mode": "0600".*"(before|after)": "none"|"(before|after)": "none".*"mode": "0600"', reason: the mode is set in any case}
 
 cron:
+  diffs: true
   plain: true
   prepare: ['', '', "(crontab -l; echo '# note'; echo '#Ansible: job NN'; echo '5 * * * * /bin/true') 2>/dev/null | crontab -", "(crontab -l; echo '7 7 * * * /bin/own NN') 2>/dev/null | crontab -", "printf '#Ansible: job NN\\n@daily root /bin/true\\nMAILTO=x\\n' >/etc/cron.d/genNN"]
   arguments:
@@ -366,6 +372,7 @@ slurp:
   result: [r.changed, r.content, r.encoding, r.source]
 
 apt_repository:
+  diffs: true
   plain: true
   before: &sources |
     rm -rf /etc/apt/sources.list.d; mkdir /etc/apt/sources.list.d
@@ -432,6 +439,7 @@ unarchive:
   - {pattern: 'skipped, since', reason: "what creates names exists, so the task is in sync"}
 
 blockinfile:
+  diffs: true
   prepare: ['', '', "printf '# BEGIN ANSIBLE MANAGED BLOCK\\nold\\n# END ANSIBLE MANAGED BLOCK\\n' >>lines", "printf '# BEGIN ANSIBLE MANAGED BLOCK\\na\\n' >>lines", "printf '\\n# BEGIN ANSIBLE MANAGED BLOCK\\na\\nb\\n# END ANSIBLE MANAGED BLOCK' >>lines"]
   arguments:
   - path: [HERE/lines, HERE/lines, HERE/lines, HERE/file, HERE/crlf, HERE/latin, HERE/empty, HERE/none, HERE/link, "HERE/-odd é'\"$x", HERE/dir]
@@ -460,6 +468,7 @@ set_stats:
   - {pattern: 'data: Ansible .*"2"', reason: "values keep their types"}
 
 ini_file:
+  diffs: true
   prepare: ['', '', "printf 'top = 1\\n[a]\\nx = 1\\n;y = 2\\nx = 3\\n\\n[ b c ]\\n z=é\\n[é]\\n' >ini", "printf '[a]\\r\\nx=1\\r\\n' >ini", "printf '[a]\\n#x = 1\\ny\\n[a]\\nx = 2' >ini"]
   arguments:
   - path: [HERE/ini, HERE/ini, HERE/ini, HERE/none, HERE/lines, HERE/latin, HERE/link, HERE/empty]
@@ -502,6 +511,7 @@ iptables:
   result: [r.changed]
 
 authorized_key:
+  diffs: true
   plain: true
   prepare: ['', "printf '# note\\n\\nno-pty ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAAgQ== x\\nssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAAgg== y z\\n' >keys", "echo 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFh a b' >keys"]
   arguments:
@@ -588,6 +598,7 @@ tempfile:
   - {pattern: 'r\d+\.state: Ansible', reason: "the result has the path only"}
 
 known_hosts:
+  diffs: true
   prepare: ['', "printf 'nodeNN ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAAgg==\\n# note\\nother ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAAgg==\\n' >hosts", "printf 'nodeNN,192.0.2.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFh\\n' >hosts", "printf 'nodeNN ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFh\\n' >hosts"]
   arguments:
   - name: [nodeNN, nodeNN, '[nodeNN]:2222', '192.0.2.1', NODENN]
@@ -630,6 +641,7 @@ htpasswd:
   - {pattern: '"state": "absent"[^\n]*"mode"', reason: "a changed mode is reported"}
 
 pam_limits:
+  diffs: true
   plain: true
   prepare: ['', "printf '# limits\\nroot soft nofile 15 # a\\n@adm\\t-  nproc unlimited\\n' >limits", "printf '* hard nofile 5\\n* soft nofile 5\\n# End of file' >limits"]
   arguments:
@@ -646,6 +658,7 @@ pam_limits:
   - {pattern: '# End of file', reason: "a new line begins after the end of the last one"}
 
 assemble:
+  diffs: true
   prepare: [mkdir parts; printf a >parts/2; printf 'b\n' >parts/10; printf 'c\303' >parts/x.conf; echo d >parts/.hidden; mkdir parts/sub]
   arguments:
   - [{src: HERE/parts}, {src: HERE/parts}, {src: HERE/parts/}, {src: HERE/none}, {src: HERE/file}, {src: tree, remote_src: false}]

@@ -2,6 +2,7 @@ package dev.plumb.change;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
+import com.github.difflib.algorithm.DiffAlgorithmListener;
 import java.util.List;
 
 /** Unified diffs of texts. */
@@ -11,6 +12,8 @@ public final class TextDiff {
 
   /** Time and memory grow with the square of the number of differences. */
   private static final int MAX_LINES = 5000;
+
+  private static final long MAX_COMPARISONS = 2L * MAX_LINES * MAX_LINES;
 
   private TextDiff() {}
 
@@ -39,13 +42,42 @@ public final class TextDiff {
     int added = changed.size() - start - end;
     String oldName = name + " (before)";
     String newName = name + " (after)";
-    if (removed + added > MAX_LINES) {
+    try {
+      return UnifiedDiffUtils.generateUnifiedDiff(
+          oldName,
+          newName,
+          old,
+          DiffUtils.diff(old, changed, new Limit(removed + added)),
+          CONTEXT_LINES);
+    } catch (TooDifferentException _) {
       return List.of(
           "--- " + oldName,
           "+++ " + newName,
           "from line %d on, %d lines are replaced by %d".formatted(start + 1, removed, added));
     }
-    return UnifiedDiffUtils.generateUnifiedDiff(
-        oldName, newName, old, DiffUtils.diff(old, changed), CONTEXT_LINES);
+  }
+
+  private static final class TooDifferentException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /**
+   * Ends the search, each step of which allows one more difference and may compare all lines.
+   *
+   * @param lines of both texts, from the first difference to the last
+   */
+  private record Limit(long lines) implements DiffAlgorithmListener {
+    @Override
+    public void diffStart() {}
+
+    @Override
+    public void diffStep(int differences, int most) {
+      if (differences > MAX_LINES || differences * lines > MAX_COMPARISONS) {
+        throw new TooDifferentException();
+      }
+    }
+
+    @Override
+    public void diffEnd() {}
   }
 }

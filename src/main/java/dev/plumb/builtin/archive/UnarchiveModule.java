@@ -15,6 +15,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ListsEntries;
 import dev.plumb.module.internal.NeedsPrograms;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -40,7 +41,8 @@ import java.util.Optional;
 /** Unpacks an archive into a directory of the host, again when either changed. */
 public final class UnarchiveModule
     implements NeedsPrograms<UnarchiveModule.Spec, UnarchiveModule.Found>,
-        TaskModule<UnarchiveModule.Spec, UnarchiveModule.Found> {
+        TaskModule<UnarchiveModule.Spec, UnarchiveModule.Found>,
+        ShowsLines<UnarchiveModule.Spec, UnarchiveModule.Found> {
 
   record Spec(
       @Arg(
@@ -355,5 +357,12 @@ public final class UnarchiveModule
       case "zst" -> List.of("tar", "zstd");
       default -> List.of();
     };
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, Found found, Change change) {
+    return change.property().equals("files")
+        ? List.of(new Lines.None("the files are in an archive"))
+        : List.of();
   }
 }

@@ -21,6 +21,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.NeedsPrograms;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.ShellScript;
@@ -40,7 +41,8 @@ import java.util.Optional;
 public final class HtpasswdModule
     implements NeedsPrograms<HtpasswdModule.Spec, HtpasswdModule.Found>,
         TaskModule<HtpasswdModule.Spec, HtpasswdModule.Found>,
-        ChangesFiles<HtpasswdModule.Spec> {
+        ChangesFiles<HtpasswdModule.Spec>,
+        ShowsLines<HtpasswdModule.Spec, HtpasswdModule.Found> {
 
   /** How a new password is hashed. */
   enum Scheme {
@@ -231,5 +233,12 @@ public final class HtpasswdModule
   @Override
   public List<String> programs(Spec spec, Found found) {
     return spec.state() == Presence.PRESENT ? List.of("openssl") : List.of();
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, Found found, Change change) {
+    return change.property().startsWith("user ")
+        ? List.of(new Lines.None("the file has passwords"))
+        : List.of();
   }
 }

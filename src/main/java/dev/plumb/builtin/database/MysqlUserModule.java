@@ -12,6 +12,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -403,7 +404,15 @@ public final class MysqlUserModule
                         : spec.subtractPrivs() ? new MysqlGrants(now.without(listed)) : listed)
             .orElse(now);
     if (found.isEmpty()) {
-      changes.add(Change.of("user", "absent", "present"));
+      changes.add(
+          new NewThing()
+              .with("account", Optional.of(account))
+              .with("plugin", spec.authentication().plugin())
+              .withPassword(
+                  spec.password().filter(given -> !given.reveal().isEmpty()).isPresent()
+                      || spec.authentication().pluginAuthString().isPresent()
+                      || spec.authentication().pluginHashString().isPresent())
+              .describe(Change.of("user", "absent", "present")));
       sql.add("CREATE USER " + account + identified(spec, mariadb));
     } else if (!found.get().hasPassword() && spec.updatePassword() == UpdatePassword.ALWAYS) {
       changes.add(Change.of("password", "another one", "set"));

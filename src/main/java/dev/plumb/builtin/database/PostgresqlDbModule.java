@@ -14,6 +14,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -385,7 +386,11 @@ public final class PostgresqlDbModule
               spec.lcCtype().orElse(""),
               spec.connLimit().orElse(-1));
       return Plan.of(
-          List.of(Change.of("database", "absent", "present", run(spec, create(spec)))),
+          List.of(
+              new NewThing()
+                  .with("owner", spec.owner())
+                  .with("encoding", spec.encoding())
+                  .describe(Change.of("database", "absent", "present", run(spec, create(spec))))),
           Optional.of(made));
     }
     Database now = found.get();

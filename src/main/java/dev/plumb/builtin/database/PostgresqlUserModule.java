@@ -13,6 +13,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -380,7 +381,11 @@ public final class PostgresqlUserModule
     Optional<DatabaseRole> wanted = Optional.of(new DatabaseRole(flags, limit, true));
     List<Change> changes = new ArrayList<>();
     if (found.isEmpty()) {
-      changes.add(Change.of("user", "absent", "present"));
+      changes.add(
+          new NewThing()
+              .with("flags", flags)
+              .withPassword(spec.password().filter(given -> !given.reveal().isEmpty()).isPresent())
+              .describe(Change.of("user", "absent", "present")));
     } else {
       DatabaseRole now = found.get();
       Change.addDifference(

@@ -16,6 +16,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.NewThing;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
@@ -37,7 +39,9 @@ import java.util.stream.Stream;
 
 /** Manages a mount point: whether it is mounted, and its line in /etc/fstab. */
 public final class MountModule
-    implements TaskModule<MountModule.Spec, MountModule.Found>, ChangesFiles<MountModule.Spec> {
+    implements TaskModule<MountModule.Spec, MountModule.Found>,
+        ChangesFiles<MountModule.Spec>,
+        ShowsLines<MountModule.Spec, MountModule.Found> {
 
   /** The wanted state. */
   enum State {
@@ -293,7 +297,17 @@ public final class MountModule
     Mounted mounted = found.mounted();
     if (mounted.stack().isEmpty()) {
       return Optional.of(
-          Change.of("mounted", "no", "yes", mount(spec, found.exists() ? "mount" : "create")));
+          new NewThing()
+              .with(
+                  "source",
+                  Optional.of(spec.entry().source()).filter(_ -> !spec.state().isListed()))
+              .with(
+                  "options",
+                  Optional.of(spec.entry().options())
+                      .filter(_ -> !spec.state().isListed() && !spec.optsNoLog()))
+              .describe(
+                  Change.of(
+                      "mounted", "no", "yes", mount(spec, found.exists() ? "mount" : "create"))));
     }
     MountEntry desired = spec.entry();
     if (mounted.hasOtherSource(desired, listed)) {
@@ -354,5 +368,17 @@ public final class MountModule
                     spec.opts(),
                     "PLUMB_SOURCE",
                     entry.source())));
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, Found found, Change change) {
+    return ShowsLines.written(change).stream()
+        .<Lines>map(
+            file ->
+                file instanceof Lines.Written(var path, Content.Inline(var text))
+                        && !spec.optsNoLog()
+                    ? new Lines.Edited(path.value(), found.fstab(), text)
+                    : new Lines.None("the task has opts_no_log"))
+        .toList();
   }
 }

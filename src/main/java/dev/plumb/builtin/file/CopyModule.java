@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
@@ -17,6 +18,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Reversible;
@@ -37,7 +39,8 @@ public final class CopyModule
     implements TaskModule<CopySpec, CopyFound>,
         ChangesFiles<CopySpec>,
         Warns<CopySpec, CopyFound>,
-        Reversible<CopySpec, CopyFound> {
+        Reversible<CopySpec, CopyFound>,
+        ShowsLines<CopySpec, CopyFound> {
 
   @Override
   public ModuleInfo<CopySpec> info() {
@@ -259,5 +262,36 @@ public final class CopyModule
             && spec.labels().equals(FileLabels.NONE)
         ? Optional.of(new CopyTree(spec, folder).undoScope(before))
         : Optional.empty();
+  }
+
+  @Override
+  public List<Lines> lines(CopySpec spec, CopyFound found, Change change) {
+    if (!(spec.src().orElse(null) instanceof FileSource.OnHost source)) {
+      return List.of();
+    }
+    return switch (change.property()) {
+      case "content" -> List.of(new Lines.Copied(source.path(), path(spec, found)));
+      case "files" -> List.of(new HostTree(spec, source).lines());
+      default -> List.of();
+    };
+  }
+
+  @Override
+  public Optional<Hints> hints(CopySpec spec) {
+    Optional<FileMode> declared =
+        spec.access().ofSource(Permissions.NEW_FILE).modeFor(Permissions.NEW_FILE, false);
+    return spec.src()
+        .map(
+            source ->
+                switch (source) {
+                  case FileSource.Upload file ->
+                      new Hints(
+                          file.name(),
+                          declared
+                              .filter(_ -> !spec.access().preservesMode())
+                              .or(() -> Optional.of(file.mode())));
+                  case FileSource.OnHost file -> new Hints(file.path().value(), declared);
+                  case FileSource.Folder _ -> new Hints("", declared);
+                });
   }
 }

@@ -8,6 +8,7 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -105,6 +106,11 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
                 ? Reading.of(answer.out().lines().findFirst())
                 : Reading.unreadable(
                     "The directories could not be compared: " + answer.err().strip()));
+  }
+
+  ShowsLines.Lines lines() {
+    return new ShowsLines.Lines.CopiedTree(
+        source.path(), root(), spec.followsLinks(), spec.force());
   }
 
   Plan<CopyFound> plan(CopyFound found) {

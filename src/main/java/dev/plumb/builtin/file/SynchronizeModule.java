@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
@@ -18,6 +19,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CopiesFromDelegate;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.module.internal.Warns;
@@ -41,7 +43,8 @@ public final class SynchronizeModule
     implements TaskModule<SynchronizeModule.Spec, SynchronizeModule.Found>,
         ChangesFiles<SynchronizeModule.Spec>,
         Warns<SynchronizeModule.Spec, SynchronizeModule.Found>,
-        CopiesFromDelegate {
+        CopiesFromDelegate,
+        ShowsLines<SynchronizeModule.Spec, SynchronizeModule.Found> {
 
   /** The direction. */
   enum Mode {
@@ -298,5 +301,13 @@ public final class SynchronizeModule
     return found instanceof Uploaded files
         ? copy.result(spec.copy(spec.files(), true), files.copy(), ran)
         : new Rsync(spec).result(ran);
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, Found found, Change change) {
+    // The first change has the step for all.
+    return found instanceof Rsync.DryRun && !change.steps().isEmpty()
+        ? List.of(new Lines.None("rsync copies the files"))
+        : List.of();
   }
 }

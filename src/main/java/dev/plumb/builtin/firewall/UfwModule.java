@@ -220,6 +220,16 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
           .filter(number -> number == 1 || number <= ipv4 + ipv6);
     }
 
+    /** Returns the rule as ufw takes it. */
+    String inWords() {
+      List<String> words = new ArrayList<>(command(Optional.empty()).words());
+      words.removeFirst();
+      if (delete) {
+        words.remove("delete");
+      }
+      return String.join(" ", words);
+    }
+
     /** The words of the rule behind {@code ufw}. */
     Command command(Optional<Integer> at, String... options) {
       boolean in = direction.orElse(Direction.IN).isIn();
@@ -490,16 +500,18 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       Verdict verdict = spec.rule().orElseThrow();
       changes.add(
           Change.of(
-              "rule",
-              adds ? "absent" : "present",
-              adds ? "present" : "absent",
-              guarded(
-                  state,
-                  adds
-                      ? verdict == Verdict.ALLOW
-                      : verdict == Verdict.DENY || verdict == Verdict.REJECT,
-                  spec.command(spec.position(state)),
-                  RESTORE)));
+                  "rule",
+                  adds ? "absent" : "present",
+                  adds ? "present" : "absent",
+                  guarded(
+                      state,
+                      adds
+                          ? verdict == Verdict.ALLOW
+                          : verdict == Verdict.DENY || verdict == Verdict.REJECT,
+                      spec.command(spec.position(state)),
+                      RESTORE))
+              .describedAs(
+                  "rule", adds ? "absent" : spec.inWords(), adds ? spec.inWords() : "absent"));
     }
     if (spec.policy().isPresent()) {
       String direction = spec.direction().orElse(Direction.IN).policy();

@@ -13,6 +13,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.ShowsVersions;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.Reversible;
@@ -40,7 +41,8 @@ import java.util.stream.Stream;
 public final class AptModule
     implements TaskModule<AptSpec, AptState>,
         ExplainsChange<AptSpec, AptState>,
-        Reversible<AptSpec, AptState> {
+        Reversible<AptSpec, AptState>,
+        ShowsVersions<AptSpec, AptState> {
 
   @Override
   public ModuleInfo<AptSpec> info() {
@@ -196,8 +198,8 @@ public final class AptModule
   private static AptState justUpdated(AptState state) {
     return switch (state) {
       case AptState.Packages seen -> seen.justUpdated();
-      case AptState.Pending(var packages, var _) ->
-          new AptState.Pending(packages, Optional.of(Duration.ZERO));
+      case AptState.Pending(var packages, var _, var moves) ->
+          new AptState.Pending(packages, Optional.of(Duration.ZERO), moves);
       default -> state;
     };
   }
@@ -505,5 +507,10 @@ public final class AptModule
   @Override
   public String reversal() {
     return "An undo cannot take it back. A prune removes packages only by name.";
+  }
+
+  @Override
+  public Change withVersions(AptSpec spec, AptState found, Change change, Earlier earlier) {
+    return AptVersions.describe(spec, found, change, earlier);
   }
 }

@@ -36,6 +36,9 @@ final class AptProbe {
         elif [ "$answer" != "${answer#*Candidate: (none)}" ]; then
           answer=$(apt-cache showpkg -- "$package" | sed '1,/^Reverse Provides/d')
           [ -z "$answer" ] || record="uv $tab"
+        elif [ "${answer%%:*}" = "$package" ]; then
+          answer=${answer#*Candidate: }
+          record="un $tab${answer%%"$nl"*}"
         fi
       }
       """
@@ -116,7 +119,9 @@ final class AptProbe {
                     one ->
                         one.isPattern()
                             ? matching(one, spec.state() != AptSpec.State.ABSENT)
-                                .map(found -> found.map(states -> new Answer(states, false)))
+                                .map(
+                                    found ->
+                                        found.map(states -> new Answer(states, false, Map.of())))
                             : state(one, query, !spec.onlyUpgrade()))
                 .toList());
     Probe<Map<String, String>> candidates =
@@ -181,8 +186,10 @@ final class AptProbe {
 
   /**
    * @param isAutomatic whether they are declared, but marked as dependencies of others
+   * @param offers the versions in which apt would install those that are missing
    */
-  private record Answer(Map<String, PackageState> states, boolean isAutomatic) {}
+  private record Answer(
+      Map<String, PackageState> states, boolean isAutomatic, Map<String, String> offers) {}
 
   private static Probe<Optional<Answer>> state(
       PackageRequest asked, String query, boolean isDeclared) {
@@ -203,7 +210,15 @@ final class AptProbe {
                             Optional.of(
                                 new Answer(
                                     Map.of(asked.name(), state),
-                                    isDeclared && ended.out().startsWith("a")))));
+                                    isDeclared && ended.out().startsWith("a"),
+                                    offer(asked, ended)))));
+  }
+
+  private static Map<String, String> offer(PackageRequest asked, Exec.Exited answer) {
+    String[] fields = answer.out().split("\t", -1);
+    return fields[0].equals("un ") && fields[1].matches("\\d\\S*") && !asked.name().contains(":")
+        ? Map.of(asked.name(), fields[1])
+        : Map.of();
   }
 
   /** The packages that a pattern stands for: installed ones, and those that apt could install. */
@@ -261,16 +276,18 @@ final class AptProbe {
       Removal removal) {
     Map<String, PackageState> packages = new HashMap<>();
     List<String> automatic = new ArrayList<>();
+    Map<String, String> candidates = new HashMap<>(offers);
     for (Optional<Answer> some : states) {
       if (some.isEmpty()) {
         return new AptState.NoDpkg();
       }
       packages.putAll(some.get().states());
+      some.get().offers().forEach(candidates::putIfAbsent);
       if (some.get().isAutomatic()) {
         automatic.addAll(some.get().states().keySet());
       }
     }
-    return new AptState.Packages(packages, offers, listsAge, removal, automatic);
+    return new AptState.Packages(packages, candidates, listsAge, removal, automatic);
   }
 
   /** Parses the output of {@code apt-cache policy}. */

@@ -9,6 +9,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
@@ -25,6 +26,7 @@ import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +44,10 @@ import java.util.stream.Stream;
 public final class AptRepositoryModule
     implements TaskModule<AptRepositoryModule.Spec, Map<RemotePath, String>>,
         Reversible<AptRepositoryModule.Spec, Map<RemotePath, String>>,
-        Restorer {
+        Restorer,
+        ShowsLines<AptRepositoryModule.Spec, Map<RemotePath, String>> {
+
+  private static final String IN_FILE = "repository in ";
 
   record Spec(
       @Arg(
@@ -308,7 +313,7 @@ public final class AptRepositoryModule
           }
           changes.add(
               Change.of(
-                  "repository in " + path,
+                  IN_FILE + path,
                   before,
                   after,
                   removes ? FileCommands.remove(path, false) : write(spec, old, rest, path)));
@@ -405,5 +410,28 @@ public final class AptRepositoryModule
   public Probe<Restorer.Found> restore(Thing left, Thing desired) {
     return ProbedCall.restoring(
         left, this, Value.object("repo", left.name(), "state", "absent", "update_cache", false));
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, Map<RemotePath, String> found, Change change) {
+    if (!change.property().startsWith("repository")
+        || !(plan(spec, found) instanceof Plan.Needed<Map<RemotePath, String>>(_, var expected))) {
+      return List.of();
+    }
+    RemotePath path =
+        change.property().startsWith(IN_FILE)
+            ? RemotePath.of(change.property().substring(IN_FILE.length()))
+            : spec.expanded(found).orElseThrow().file();
+    return List.of(
+        new Lines.Edited(
+            path.value(),
+            shown(found.getOrDefault(path, "")),
+            shown(expected.getOrDefault(path, ""))));
+  }
+
+  /** Vendors put a token into the path: a long name that is not only small letters. */
+  private static Bytes shown(String sources) {
+    return Bytes.utf8(
+        sources.replaceAll("(?<=[^/]/)(?=[a-z_-]*+[A-Z\\d])[\\w-]{16,}+(?=[/\\s])", Secret.MASK));
   }
 }

@@ -49,8 +49,14 @@ sealed interface AptState {
    *
    * @param packages those that it would upgrade or remove
    * @param listsAge of the package lists; only if requested and present
+   * @param moves the same with their versions, for people
    */
-  record Pending(List<String> packages, Optional<Duration> listsAge) implements AptState {}
+  record Pending(List<String> packages, Optional<Duration> listsAge, List<String> moves)
+      implements AptState {
+    Pending(List<String> packages, Optional<Duration> listsAge) {
+      this(packages, listsAge, List.of());
+    }
+  }
 
   /**
    * A package in a file.
@@ -65,7 +71,7 @@ sealed interface AptState {
    * The requested packages.
    *
    * @param packages by name
-   * @param candidates the newest available versions by name; only if requested
+   * @param candidates the newest available versions by name; of installed ones only if requested
    * @param listsAge of the package lists; only if requested and present
    * @param removal what a removal of the packages would do; only if requested
    * @param automatic those that are declared, but marked as dependencies of others

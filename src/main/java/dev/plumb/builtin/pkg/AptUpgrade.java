@@ -26,6 +26,10 @@ final class AptUpgrade {
   /** How apt-get reports what it would do. */
   private static final Pattern MOVE = Pattern.compile("(?:Inst|Remv|Purg|Del) (\\S+) .*");
 
+  /** As in {@code Inst curl [7.88.1-9] (7.88.1-10 Debian:12/stable [amd64])}. */
+  private static final Pattern VERSIONS =
+      Pattern.compile("(Inst|Remv|Purg) (\\S+)(?: \\[(\\S+)])?(?: \\(([^\\s)]+))?");
+
   // As the step, it installs missing dependencies only if an interrupted dpkg left them missing.
   private static final String SIMULATE =
       """
@@ -79,7 +83,7 @@ final class AptUpgrade {
   }
 
   static Probe<AptState> probe(AptSpec spec) {
-    List<Probe<Optional<List<String>>>> simulations = new ArrayList<>();
+    List<Probe<Optional<Exec.Exited>>> simulations = new ArrayList<>();
     for (List<String> verb : verbs(spec)) {
       List<String> words = new ArrayList<>();
       if (spec.autoremove() && verb.getFirst().endsWith("upgrade")) {
@@ -101,18 +105,41 @@ final class AptUpgrade {
                     : new Pending(
                         found.stream()
                             .flatMap(Optional::stream)
-                            .flatMap(List::stream)
+                            .flatMap(each -> packages(each).stream())
                             .distinct()
                             .toList(),
-                        age));
+                        age,
+                        found.stream()
+                            .flatMap(Optional::stream)
+                            .flatMap(AptUpgrade::moves)
+                            .distinct()
+                            .toList()));
   }
 
-  private static Reading<Optional<List<String>>> parse(Exec.Exited simulation) {
+  private static Stream<String> moves(Exec.Exited simulation) {
+    return simulation
+        .out()
+        .lines()
+        .map(VERSIONS::matcher)
+        .filter(Matcher::lookingAt)
+        .map(
+            move ->
+                move.group(2)
+                    + (!move.group(1).equals("Inst")
+                        ? " removed"
+                        : move.group(4) == null
+                            ? ""
+                            : move.group(3) == null
+                                ? " " + move.group(4) + " (new)"
+                                : " " + move.group(3) + " to " + move.group(4)));
+  }
+
+  private static Reading<Optional<Exec.Exited>> parse(Exec.Exited simulation) {
     if (simulation.status() == 127) {
       return Reading.of(Optional.empty());
     }
     return simulation.succeeded()
-        ? Reading.of(Optional.of(packages(simulation)))
+        ? Reading.of(Optional.of(simulation))
         : Reading.unreadable("apt-get -s failed:\n    " + simulation.err().strip());
   }
 

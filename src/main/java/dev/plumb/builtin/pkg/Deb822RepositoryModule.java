@@ -17,6 +17,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.FetchesNewest;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.module.internal.Warns;
@@ -27,6 +28,7 @@ import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
@@ -43,7 +45,8 @@ import java.util.Optional;
 public final class Deb822RepositoryModule
     implements TaskModule<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
         Warns<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
-        Reversible<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State> {
+        Reversible<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
+        ShowsLines<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State> {
 
   record Spec(
       @Arg(doc = "The name of the repository and of its file.", example = "docker") String name,
@@ -362,5 +365,19 @@ public final class Deb822RepositoryModule
         !found.keyExists()
             ? key.with(Thing.ABSENT)
             : spec.hasKeyText() ? key : key.with(Thing.UNKNOWN));
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, State found, Change change) {
+    if (change.property().equals("repository")) {
+      return List.of(
+          new Lines.Edited(
+              spec.sources().value(),
+              Bytes.utf8(found.sources()),
+              Bytes.utf8(spec.state() == Presence.ABSENT ? "" : spec.text())));
+    }
+    return spec.downloadsKey() && spec.state() == Presence.PRESENT
+        ? List.of(new Lines.None("the key is downloaded"))
+        : ShowsLines.written(change);
   }
 }

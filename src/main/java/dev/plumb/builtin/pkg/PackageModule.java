@@ -14,6 +14,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.ShowsVersions;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
@@ -41,7 +42,8 @@ public final class PackageModule
     implements TaskModule<PackageModule.Spec, PackageModule.Found>,
         Reversible<PackageModule.Spec, PackageModule.Found>,
         ExplainsChange<PackageModule.Spec, PackageModule.Found>,
-        Restorer {
+        Restorer,
+        ShowsVersions<PackageModule.Spec, PackageModule.Found> {
 
   /** Stands for the packages that nothing requires, also in the probe's script. */
   static final String UNNEEDED = "unneeded packages";
@@ -557,5 +559,11 @@ public final class PackageModule
   @Override
   public String reversal() {
     return "An undo cannot take it back. A prune removes packages only by name.";
+  }
+
+  @Override
+  public Change withVersions(Spec spec, Found found, Change change, Earlier earlier) {
+    return onDebian(spec, found, (apt, state) -> AptVersions.describe(apt, state, change, earlier))
+        .orElse(change);
   }
 }

@@ -10,6 +10,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -208,7 +209,10 @@ public final class SnapModule implements TaskModule<SnapModule.Spec, SnapModule.
         changes.add(Change.of(name, "disabled", "enabled", snap("enable", name)));
       }
       if (now == null) {
-        changes.add(Change.of(name, "absent", "installed", fetch(spec, "install", name)));
+        changes.add(
+            new NewThing()
+                .with("channel", spec.channel())
+                .describe(Change.of(name, "absent", "installed", fetch(spec, "install", name))));
       } else if (spec.channel().filter(channel -> !follows(now, channel)).isPresent()) {
         changes.add(
             Change.of(name, now.channel(), spec.channel().get(), fetch(spec, "refresh", name)));

@@ -12,6 +12,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -30,7 +31,8 @@ import java.util.Optional;
 /** Sets the mode and the policy of SELinux. */
 public final class SelinuxModule
     implements TaskModule<SelinuxModule.Spec, SelinuxModule.Found>,
-        ChangesFiles<SelinuxModule.Spec> {
+        ChangesFiles<SelinuxModule.Spec>,
+        ShowsLines<SelinuxModule.Spec, SelinuxModule.Found> {
 
   /** The mode of SELinux. */
   enum Mode {

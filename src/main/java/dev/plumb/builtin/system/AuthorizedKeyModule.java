@@ -24,6 +24,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -64,7 +65,8 @@ public final class AuthorizedKeyModule
     implements TaskModule<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
         Reversible<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
         ExplainsChange<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
-        Restorer {
+        Restorer,
+        ShowsLines<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found> {
 
   private static final FileMode MODE = FileMode.of("0600");
 
@@ -531,5 +533,14 @@ public final class AuthorizedKeyModule
         new ArrayList<>(one.keys().utf8().lines().filter(line -> !isComment(line)).toList());
     other.keys().utf8().lines().forEach(lines::remove);
     return lines.stream().map(line -> line.replace(data(line), "..."));
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, Found found, Change change) {
+    return change.property().equals("keys")
+            && plan(spec, found) instanceof Plan.Needed<Found>(_, Found expected)
+        ? List.of(
+            new Lines.Edited(found.path().orElseThrow().value(), found.keys(), expected.keys()))
+        : List.of();
   }
 }

@@ -13,6 +13,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -171,6 +172,20 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
                                 new Content.Inline(edited.text()))))
                 .orElse(change)),
         new State.Table(edited));
+  }
+
+  /** Returns the lines of a user's table, which the last step gives to crontab. */
+  List<ShowsLines.Lines> lines(State found, Change change) {
+    return file().isEmpty()
+            && found instanceof State.Table(Crontab table)
+            && !change.steps().isEmpty()
+            && change.steps().getLast() instanceof Step.Run(Command command)
+        ? List.of(
+            new ShowsLines.Lines.Edited(
+                "crontab" + user.map(name -> " of " + name).orElse(""),
+                table.text(),
+                command.input()))
+        : List.of();
   }
 
   private Step write(Crontab table) {

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.system;
 
+import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.effect.HostEffect;
@@ -12,6 +13,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
@@ -34,7 +36,8 @@ public final class CronModule
     implements TaskModule<CronModule.Spec, CronModule.State>,
         ChangesFiles<CronModule.Spec>,
         Reversible<CronModule.Spec, CronModule.State>,
-        Restorer {
+        Restorer,
+        ShowsLines<CronModule.Spec, CronModule.State> {
 
   /** The times that cron knows by name. */
   enum SpecialTime {
@@ -290,5 +293,10 @@ public final class CronModule
   @Override
   public Probe<Restorer.Found> restore(Thing left, Thing desired) {
     return CronLocation.restore(left, desired);
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, State found, Change change) {
+    return spec.location().lines(found, change);
   }
 }

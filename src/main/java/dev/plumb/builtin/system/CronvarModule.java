@@ -1,5 +1,6 @@
 package dev.plumb.builtin.system;
 
+import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
@@ -9,6 +10,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Exec;
@@ -26,7 +28,8 @@ import java.util.Optional;
 /** Manages a variable of a crontab. Unlike cron with env, it writes the value without quotes. */
 public final class CronvarModule
     implements TaskModule<CronvarModule.Spec, CronModule.State>,
-        Reversible<CronvarModule.Spec, CronModule.State> {
+        Reversible<CronvarModule.Spec, CronModule.State>,
+        ShowsLines<CronvarModule.Spec, CronModule.State> {
 
   record Spec(
       @Arg(doc = "The variable.", example = "MAILTO") String name,
@@ -122,5 +125,10 @@ public final class CronvarModule
   @Override
   public Optional<UndoScope> undoScope(Spec spec, CronModule.State before, CronModule.State after) {
     return Optional.of(spec.location().undoScope(before, after));
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, CronModule.State found, Change change) {
+    return spec.location().lines(found, change);
   }
 }

@@ -9,6 +9,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
@@ -192,7 +193,13 @@ public final class GroupModule
                   .formatted(name, user));
       case State.Absent _ when spec.state() == Presence.ABSENT -> Plan.inSync();
       case State.Absent _ ->
-          Plan.of(List.of(Change.of("group", "absent", "present", add(spec))), wanted);
+          Plan.of(
+              List.of(
+                  new NewThing()
+                      .with("gid", spec.gid())
+                      .with(spec.system(), "system group")
+                      .describe(Change.of("group", "absent", "present", add(spec)))),
+              wanted);
       case State.Present _ when spec.state() == Presence.ABSENT ->
           Plan.of(
               List.of(

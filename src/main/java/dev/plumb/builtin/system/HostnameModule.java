@@ -12,6 +12,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ChangesFacts;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -29,7 +30,8 @@ import java.util.stream.Collectors;
 /** Sets the host name: that of the running kernel, and the one in /etc/hostname. */
 public final class HostnameModule
     implements TaskModule<HostnameModule.Spec, HostnameModule.State>,
-        ChangesFiles<HostnameModule.Spec> {
+        ChangesFiles<HostnameModule.Spec>,
+        ShowsLines<HostnameModule.Spec, HostnameModule.State> {
 
   private static final RemotePath FILE = RemotePath.of("/etc/hostname");
 

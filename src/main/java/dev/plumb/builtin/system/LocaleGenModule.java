@@ -11,6 +11,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
 /** Generates locales of Debian and its relatives, or removes them. */
 public final class LocaleGenModule
     implements TaskModule<LocaleGenModule.Spec, LocaleGenModule.State>,
-        ChangesFiles<LocaleGenModule.Spec> {
+        ChangesFiles<LocaleGenModule.Spec>,
+        ShowsLines<LocaleGenModule.Spec, LocaleGenModule.State> {
 
   private static final RemotePath FILE = RemotePath.of("/etc/locale.gen");
   private static final RemotePath SUPPORTED = RemotePath.of("/usr/share/i18n/SUPPORTED");

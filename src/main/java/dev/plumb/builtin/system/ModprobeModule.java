@@ -1,5 +1,6 @@
 package dev.plumb.builtin.system;
 
+import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.change.Property;
 import dev.plumb.host.files.FileCommands;
@@ -13,6 +14,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -29,7 +31,8 @@ import java.util.stream.Collectors;
 /** Loads and unloads kernel modules, at once and for later boots. */
 public final class ModprobeModule
     implements TaskModule<ModprobeModule.Spec, ModprobeModule.State>,
-        ChangesFiles<ModprobeModule.Spec> {
+        ChangesFiles<ModprobeModule.Spec>,
+        ShowsLines<ModprobeModule.Spec, ModprobeModule.State> {
 
   /** What to do with the files that load modules at boot. */
   enum Persistence {
@@ -175,5 +178,14 @@ public final class ModprobeModule
                     line -> line.strip().matches(pattern),
                     Collectors.mapping(line -> line + "\n", Collectors.joining())));
     return wanted.equals(lines.get(true)) ? text : lines.get(false) + wanted;
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, State found, Change change) {
+    return switch (change.property()) {
+      case "options at boot" -> ShowsLines.writtenOrRemoved(change, spec.optionsFile());
+      case "loaded at boot" -> ShowsLines.writtenOrRemoved(change, spec.loadFile());
+      default -> List.of();
+    };
   }
 }

@@ -20,6 +20,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -34,7 +35,9 @@ import java.util.Optional;
 
 /** Manages a rule of sudo in a separate file. */
 public final class SudoersModule
-    implements TaskModule<SudoersModule.Spec, TargetFile>, ChangesFiles<SudoersModule.Spec> {
+    implements TaskModule<SudoersModule.Spec, TargetFile>,
+        ChangesFiles<SudoersModule.Spec>,
+        ShowsLines<SudoersModule.Spec, TargetFile> {
 
   /** When visudo checks a rule. */
   enum Validation {
@@ -199,5 +202,18 @@ public final class SudoersModule
                     FileCommands.remove(spec.sudoersPath().child(spec.name()), false))),
             new TargetFile(new FileEntry.Missing(), found.folder(), Optional.empty()))
         : Plan.inSync();
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, TargetFile found, Change change) {
+    return spec.state() == Presence.ABSENT
+        ? ShowsLines.writtenOrRemoved(change, spec.sudoersPath().child(spec.name()))
+        : List.of();
+  }
+
+  /** The whole rule is the task's own. */
+  @Override
+  public Optional<Hints> hints(Spec spec) {
+    return Optional.empty();
   }
 }

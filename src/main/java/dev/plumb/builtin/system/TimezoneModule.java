@@ -13,6 +13,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.Reversible;
@@ -28,7 +29,8 @@ import java.util.Optional;
 public final class TimezoneModule
     implements TaskModule<TimezoneModule.Spec, TimezoneModule.State>,
         ChangesFiles<TimezoneModule.Spec>,
-        Reversible<TimezoneModule.Spec, TimezoneModule.State> {
+        Reversible<TimezoneModule.Spec, TimezoneModule.State>,
+        ShowsLines<TimezoneModule.Spec, TimezoneModule.State> {
 
   private static final RemotePath LINK = RemotePath.of("/etc/localtime");
   private static final RemotePath FILE = RemotePath.of("/etc/timezone");

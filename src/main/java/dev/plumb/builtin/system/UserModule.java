@@ -17,6 +17,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.NeedsPrograms;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -185,7 +186,9 @@ public final class UserModule
       case UserState.Absent _ when absent -> Plan.inSync();
       case UserState.Absent found ->
           Plan.of(
-              List.of(Change.of("user", "absent", "present", add(spec, found))), expected(spec));
+              List.of(
+                  account(spec).describe(Change.of("user", "absent", "present", add(spec, found)))),
+              expected(spec));
       case Present _ when absent ->
           Plan.of(
               List.of(Change.of("user", "present", "absent", delete(spec))),
@@ -556,5 +559,20 @@ public final class UserModule
   public List<String> programs(UserSpec spec, UserState found) {
     boolean hasKey = found instanceof UserState.Present user && user.key().isPresent();
     return spec.sshKey().generateSshKey() && !hasKey ? List.of("ssh-keygen") : List.of();
+  }
+
+  private static NewThing account(UserSpec spec) {
+    return new NewThing()
+        .with("uid", spec.uid())
+        .with(spec.system(), "system account")
+        .with("group", spec.group())
+        .with(GROUPS, new TreeSet<>(spec.otherGroups().orElse(Set.of())))
+        .with("shell", spec.shell())
+        .with("home", spec.home())
+        .with("expires", spec.expiry(Optional.empty()))
+        .with(spec.sshKey().generateSshKey(), "a new SSH key")
+        // What begins with these characters is no hash, and permits no login.
+        .withPassword(spec.password().filter(hash -> hash.reveal().matches("[^!*].*")).isPresent())
+        .with(spec.passwordLock().orElse(false), "locked");
   }
 }

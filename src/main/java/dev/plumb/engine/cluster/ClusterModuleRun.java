@@ -567,8 +567,10 @@ final class ClusterModuleRun<S extends Record, T> {
     ClusterProgress.Participant<S, T> member = progress.participant(change.host());
     try {
       return context.mode().diffs(member.call().instance())
-          ? FileTextLoader.load(List.of(change.change()), member.call(), member.host().session())
+          ? FileTextLoader.load(
+                  List.of(change.change()), _ -> List.of(), member.call(), member.host().session())
               .getFirst()
+              .change()
           : change.change();
     } catch (UnreachableException e) {
       // The steps will fail as well, and report it.

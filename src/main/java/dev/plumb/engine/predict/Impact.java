@@ -40,6 +40,7 @@ public final class Impact {
   private final List<Change> changes;
   private final boolean isGuessed;
   private final Optional<Object> file;
+  private final Optional<?> state;
 
   private <S extends Record, T> Impact(
       ModuleCall<S, T> call, TaskModule<S, T> module, Optional<T> state, Plan<T> plan) {
@@ -51,6 +52,7 @@ public final class Impact {
           default -> List.of();
         };
     task = call.instance();
+    this.state = state;
     file = state.orElse(null) instanceof FoundFile at ? at.fileIdentity() : Optional.empty();
     texts = changes.stream().flatMap(change -> change.file().stream()).toList();
     before = state.map(found -> module.findings(spec, found)).orElse(Findings.NONE);
@@ -181,6 +183,11 @@ public final class Impact {
 
   public Footprint footprint() {
     return footprint;
+  }
+
+  /** Returns the state that the plan was made for. */
+  public Optional<?> state() {
+    return state;
   }
 
   /** Returns the changes of the plan. */

@@ -9,6 +9,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.ShowsVersions;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
@@ -43,7 +44,7 @@ import java.util.stream.Stream;
  * is not what the task would find. It knows tasks only by their {@link Impact}. Any thread may call
  * it.
  */
-public final class PendingChanges {
+public final class PendingChanges implements ShowsVersions.Earlier {
 
   private static final Set<Aspect> EDITS = Set.of(Aspect.CONTENT, Aspect.PART_OF_CONTENT);
 
@@ -115,6 +116,23 @@ public final class PendingChanges {
     return hasUpdatingTask
         || footprint.resources().stream()
             .anyMatch(use -> use.resource().kind().equals(Housekeeping.PACKAGE_LISTS.property()));
+  }
+
+  @Override
+  public synchronized boolean mayRefreshLists() {
+    return hasUpdatingTask || done.contains(Housekeeping.PACKAGE_LISTS) || !opaque.isEmpty();
+  }
+
+  @Override
+  public synchronized boolean mayChangeContent(RemotePath path) {
+    return related(path.value(), true).stream()
+            .anyMatch(
+                changed ->
+                    changed.getKey().length() < path.value().length()
+                        ? changed.getValue().containsKey(Aspect.FILES_BELOW)
+                        : changed.getValue().keySet().stream()
+                            .anyMatch(aspect -> aspect != Aspect.PERMISSIONS))
+        || findUnplanned(Footprint.NONE.readsTree(path)).isPresent();
   }
 
   /** Notes programs that the host has. */

@@ -3,44 +3,261 @@ package dev.plumb.engine.session;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.engine.event.RoundTrip.Cause;
+import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.remote.Command;
+import dev.plumb.module.internal.ShowsLines.Lines;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
+import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Loads from a host the current texts of files that are about to change, for diffs. */
+/** Loads the texts of the files that a call is about to change, in one request, for diffs. */
 public final class FileTextLoader {
 
   private static final int MAX_BYTES = 256 * 1024;
+  private static final int MAX_FILES = 100;
+  private static final String TOO_LARGE = "it is larger than 256 KiB";
+  private static final String PENDING = "an earlier task may change its source";
+  private static final ShellScript TEXT = ShellScript.of(FileTextLoader.class, "file-text.sh");
+  private static final ShellScript DIFFERING =
+      ShellScript.of(FileTextLoader.class, "differing-files.sh");
 
-  private FileTextLoader() {}
+  /**
+   * @param change with the old text of its own file, on which a saved plan depends
+   */
+  public record Loaded(Change change, List<ShownFile> files) {}
 
-  public static List<Change> load(List<Change> changes, ModuleCall<?, ?> call, HostSession line) {
-    return changes.stream()
-        .map(
-            change ->
-                change
-                    .file()
-                    .filter(file -> file.before().isEmpty() && !call.noLog())
-                    .map(file -> change.withFileText(load(file, call, line)))
-                    .orElse(change))
-        .toList();
+  /**
+   * @param bytes of a larger file, one more than the limit
+   */
+  private record Text(Bytes bytes, boolean isPrivate) {
+    static final Text EMPTY = new Text(Bytes.EMPTY, false);
   }
 
-  private static FileText load(FileText file, ModuleCall<?, ?> call, HostSession line) {
-    Command read =
-        Command.shell(
-            "# head -c\n[ ! -f \"$2\" ] || exec head -c \"$1\" -- \"$2\"",
-            Integer.toString(MAX_BYTES),
-            file.path().value());
-    // A missing or unreadable file shows as empty; only the diff is affected.
-    Probe<Content> text = Probe.of(read, answer -> Reading.of(new Content.Inline(answer.stdout())));
-    return line.query(Cause.FILE_CONTENTS, call.runAs(), text)
-            instanceof Reading.Observed<Content>(Content before)
-        ? new FileText(file.path(), Optional.of(before), file.after())
-        : file;
+  private final ModuleCall<?, ?> call;
+  private final HostSession session;
+
+  /** The files to read; then those that could be read. */
+  private final Map<RemotePath, Optional<Text>> texts = new HashMap<>();
+
+  private int files;
+
+  private FileTextLoader(ModuleCall<?, ?> call, HostSession session) {
+    this.call = call;
+    this.session = session;
+  }
+
+  /**
+   * @param lines returns the lines of a change that has no file of its own
+   */
+  public static List<Loaded> load(
+      List<Change> changes,
+      Function<Change, List<Lines>> lines,
+      ModuleCall<?, ?> call,
+      HostSession session) {
+    return call.noLog()
+        ? changes.stream().map(change -> new Loaded(change, List.of())).toList()
+        : new FileTextLoader(call, session).load(changes, lines);
+  }
+
+  private List<Loaded> load(List<Change> changes, Function<Change, List<Lines>> lines) {
+    List<List<Supplier<ShownFile>>> all = new ArrayList<>();
+    for (Change change : changes) {
+      List<Supplier<ShownFile>> own = new ArrayList<>();
+      if (change.file().orElse(null) instanceof FileText file) {
+        add(own, () -> ofOwnFile(change, file));
+        if (file.before().isEmpty() && !hasDigests(change)) {
+          request(file.path());
+        }
+      } else {
+        lines.apply(change).forEach(each -> add(own, each));
+      }
+      all.add(own);
+    }
+    read();
+    List<Loaded> loaded = new ArrayList<>();
+    for (int i = 0; i < changes.size(); i++) {
+      loaded.add(
+          new Loaded(withOldText(changes.get(i)), all.get(i).stream().map(Supplier::get).toList()));
+    }
+    return loaded;
+  }
+
+  /** Returns whether the words of a change tell a saved plan which text it replaces. */
+  private static boolean hasDigests(Change change) {
+    return change.property().endsWith("content") && change.after().startsWith("sha256:");
+  }
+
+  private Change withOldText(Change change) {
+    return change
+        .file()
+        .filter(file -> file.before().isEmpty())
+        .flatMap(
+            file ->
+                text(file.path())
+                    .map(
+                        old ->
+                            new FileText(
+                                file.path(),
+                                Optional.of(new Content.Inline(old.bytes())),
+                                file.after())))
+        .map(change::withFileText)
+        .orElse(change);
+  }
+
+  private void add(List<Supplier<ShownFile>> own, Lines lines) {
+    switch (lines) {
+      case Lines.None(String why) -> own.add(() -> new ShownFile.NoLines("", why));
+      case Lines.Edited(String name, Bytes before, Bytes after) ->
+          own.add(() -> new ShownFile.Texts(name, before, after, false));
+      case Lines.Written(RemotePath path, Content after) ->
+          add(own, () -> ofWritten(path, after, false));
+      case Lines.Copied(RemotePath source, RemotePath path) -> add(own, () -> ofCopy(source, path));
+      case Lines.CopiedTree tree -> addTree(own, tree);
+    }
+  }
+
+  /**
+   * Adds a file, unless the call has too many.
+   *
+   * @param requests requests its texts, and returns what is shown once they are read
+   */
+  private void add(List<Supplier<ShownFile>> own, Supplier<Supplier<ShownFile>> requests) {
+    files++;
+    if (files <= MAX_FILES) {
+      own.add(requests.get());
+    } else if (files == MAX_FILES + 1) {
+      own.add(
+          () ->
+              new ShownFile.NoLines(
+                  "the last %d of %d files".formatted(files - MAX_FILES, files),
+                  "a task shows " + MAX_FILES));
+    }
+  }
+
+  private void addTree(List<Supplier<ShownFile>> own, Lines.CopiedTree tree) {
+    Probe<String> differing =
+        Probe.output(
+            DIFFERING.command(
+                tree.source().value(),
+                tree.root().value(),
+                tree.followsLinks() ? "-L" : "-P",
+                tree.replaces() ? "yes" : ""));
+    if (session.queryNow(Cause.FILE_CONTENTS, call.runAs(), differing)
+        instanceof Reading.Observed<String>(String names)) {
+      List.of(names.split("\0", -1)).stream()
+          .filter(name -> !name.isEmpty())
+          .sorted()
+          .forEach(
+              name ->
+                  add(own, new Lines.Copied(tree.source().child(name), tree.root().child(name))));
+    } else {
+      own.add(() -> new ShownFile.NoLines("", "the directories cannot be compared"));
+    }
+    if (session.pendingChanges().mayChangeContent(tree.source())) {
+      own.add(
+          () -> new ShownFile.NoLines("further files", "an earlier task may change the source"));
+    }
+  }
+
+  private Supplier<ShownFile> ofOwnFile(Change change, FileText file) {
+    if (file.before().orElse(null) instanceof Content.Inline(Bytes before)
+        && file.after() instanceof Content.Inline(Bytes after)) {
+      return () -> new ShownFile.Texts(file.path().value(), before, after, false);
+    }
+    return ofWritten(
+        file.path(), file.after(), hasDigests(change) && change.before().equals("absent"));
+  }
+
+  private Supplier<ShownFile> ofWritten(RemotePath path, Content after, boolean isNew) {
+    if (after.size() > MAX_BYTES) {
+      return none(path, TOO_LARGE);
+    }
+    Optional<Text> text = PendingChanges.load(after).map(bytes -> new Text(bytes, false));
+    if (text.isEmpty()) {
+      return none(path, "its source has changed during the run");
+    }
+    if (isNew || text.get().bytes().text().indexOf(0) >= 0) {
+      return () -> shown(path, Optional.of(Text.EMPTY), text);
+    }
+    request(path);
+    return () -> shown(path, text(path), text);
+  }
+
+  private Supplier<ShownFile> ofCopy(RemotePath source, RemotePath path) {
+    PendingChanges pending = session.pendingChanges();
+    if (pending.mayChangeContent(source)) {
+      return pending
+          .loadText(source)
+          .map(text -> ofWritten(path, new Content.Inline(text), false))
+          .orElseGet(() -> none(path, PENDING));
+    }
+    request(source);
+    request(path);
+    return () -> shown(path, text(path), text(source));
+  }
+
+  private static Supplier<ShownFile> none(RemotePath path, String why) {
+    return () -> new ShownFile.NoLines(path.value(), why);
+  }
+
+  private static ShownFile shown(RemotePath path, Optional<Text> before, Optional<Text> after) {
+    if (before.isEmpty() || after.isEmpty()) {
+      return new ShownFile.NoLines(
+          path.value(),
+          (before.isEmpty() ? "it" : "its source")
+              + " cannot be read, or only through another user's link");
+    }
+    Text old = before.get();
+    Text next = after.get();
+    return Math.max(old.bytes().size(), next.bytes().size()) > MAX_BYTES
+        ? new ShownFile.NoLines(path.value(), TOO_LARGE)
+        : new ShownFile.Texts(
+            path.value(), old.bytes(), next.bytes(), old.isPrivate() || next.isPrivate());
+  }
+
+  private void request(RemotePath path) {
+    texts.put(path, Optional.empty());
+  }
+
+  private Optional<Text> text(RemotePath path) {
+    return texts.getOrDefault(path, Optional.empty());
+  }
+
+  private void read() {
+    List<RemotePath> paths = texts.keySet().stream().sorted().toList();
+    String most = Integer.toString(MAX_BYTES + 1);
+    Probe<List<Exec>> all =
+        new Probe<>(
+            paths.stream().map(path -> TEXT.command(most, path.value())).toList(), Reading::of);
+    if (!paths.isEmpty()
+        && session.query(Cause.FILE_CONTENTS, call.runAs(), all)
+            instanceof Reading.Observed<List<Exec>>(var answers)) {
+      for (int i = 0; i < paths.size(); i++) {
+        if (answers.get(i) instanceof Exec.Exited answer && answer.succeeded()) {
+          texts.put(paths.get(i), parse(answer.stdout().toArray()));
+        }
+      }
+    }
+  }
+
+  private static Optional<Text> parse(byte[] answer) {
+    for (int end = 1; end < Math.min(answer.length, 6); end++) {
+      if (answer[end] == '\n') {
+        return Optional.of(
+            new Text(Bytes.of(answer, end + 1, answer.length), answer[end - 1] == '0'));
+      }
+    }
+    return Optional.of(Text.EMPTY).filter(_ -> answer.length == 0);
   }
 }

@@ -2,7 +2,6 @@ package dev.plumb.engine.task;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
-import dev.plumb.change.TextDiff;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.effect.HostEffect;
@@ -21,13 +20,15 @@ import dev.plumb.engine.prepare.HiddenArguments;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.FileTextLoader;
+import dev.plumb.engine.session.ShownFile;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.Target;
-import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
@@ -37,7 +38,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,14 +64,12 @@ public final class EventPublisher {
 
   private static final Pattern INDENTED = Pattern.compile("(?s)\\n .*?(?=\\n\\S|\\z)");
 
-  /** A line of a diff that begins with a schedule. */
-  private static final Pattern JOB = Pattern.compile(".(?:@\\w+ly|@reboot|(?:[\\d*/,-]+\\s+){3})");
-
   private final EventSink sink;
   private final Clock clock;
   private final Redaction redaction;
   private final HiddenArguments hiddenArguments;
   private final boolean diffs;
+  private final DiffLines diffLines;
   private final PlanGuard guard;
   private final CallObserver calls;
   private final DriftTracker applied;
@@ -91,6 +90,7 @@ public final class EventPublisher {
     this.redaction = redaction;
     this.hiddenArguments = hiddenArguments;
     this.diffs = diffs;
+    this.diffLines = new DiffLines(redaction);
     this.guard = guard;
     this.applied = applied;
   }
@@ -221,6 +221,11 @@ public final class EventPublisher {
     private List<Change> possibleChanges = List.of();
     private Optional<?> found = Optional.empty();
 
+    /** What the diffs of the current item show, by {@link #key}. */
+    private final Map<List<String>, List<ShownFile>> shownFiles = new HashMap<>();
+
+    private Optional<ShowsLines.Hints> hints = Optional.empty();
+
     private TaskEvents(
         TaskInstance instance,
         String task,
@@ -228,6 +233,7 @@ public final class EventPublisher {
         List<String> includeItems,
         Instant began) {
       this.includeItems = includeItems;
+
       this.instance = instance;
       this.task = task;
       this.host = host;
@@ -236,6 +242,17 @@ public final class EventPublisher {
 
     void changing() {
       publishBusy(host.name(), task);
+    }
+
+    /** Notes the files that the diffs of the next item show. */
+    void show(List<FileTextLoader.Loaded> loaded, Optional<ShowsLines.Hints> ofCall) {
+      hints = ofCall;
+      loaded.forEach(each -> shownFiles.put(key(each.change()), each.files()));
+    }
+
+    /** It stays when a change becomes the preview of an unknown result. */
+    private static List<String> key(Change change) {
+      return List.of(change.property(), change.after());
     }
 
     /** Notes the call that the next item makes if its unknown condition holds. */
@@ -290,6 +307,7 @@ public final class EventPublisher {
       mayMake(List.of());
       found = Optional.empty();
       concerns(Optional.empty(), Optional.empty());
+      shownFiles.clear();
       endingCall.ifPresent(
           call ->
               calls.ended(
@@ -466,9 +484,7 @@ public final class EventPublisher {
           shown.property(),
           shown.before(),
           shown.after(),
-          hidden || !instance.task().inherited().options().diff().orElse(diffs)
-              ? List.of()
-              : change.file().map(this::lines).orElse(List.of()),
+          hidden ? List.of() : lines(change),
           applied.origin(change),
           applied
               .lastApplied(change)
@@ -494,41 +510,32 @@ public final class EventPublisher {
           ofSecretFile && text.startsWith(DIGEST) ? DIGEST + Secret.MASK : text);
     }
 
-    private List<String> lines(FileText file) {
-      return file.after() instanceof Content.Inline(var after)
-              && file.before().orElse(Content.utf8("")) instanceof Content.Inline(var before)
-              && !isLargeSecret(before)
-              && !isLargeSecret(after)
-          ? masked(
-              TextDiff.unified(
-                  file.path().value(),
-                  redaction.unwrap(before.utf8()),
-                  redaction.unwrap(after.utf8())),
-              file.path().value().contains("/cron"))
-          : List.of();
-    }
-
-    private boolean isLargeSecret(Bytes content) {
-      return content.size() > Redaction.MAX_FILE && redaction.hasSecret(content.utf8());
-    }
-
-    /** Lines that a secret replaces probably contain the old one, which plumb does not know. */
-    private List<String> masked(List<String> diff, boolean isCrontab) {
-      List<String> masked = new ArrayList<>();
-      boolean replacedBySecret = false;
-      for (String line : diff.reversed()) {
-        boolean removed = line.startsWith("-");
-        replacedBySecret =
-            line.startsWith("+")
-                ? replacedBySecret || redaction.hasSecret(line)
-                : replacedBySecret && removed;
-        String shown =
-            isCrontab || JOB.matcher(line).lookingAt()
-                ? redaction.filter(line)
-                : redaction.apply(line);
-        masked.add(removed && replacedBySecret ? "-" + Secret.MASK : shown);
+    private List<String> lines(Change change) {
+      if (declaration.filter(List::isEmpty).isPresent()) {
+        // The items of the loop have shown theirs.
+        return List.of();
       }
-      return masked.reversed();
+      List<ShownFile> files;
+      if (instance.task().inherited().options().diff().orElse(diffs)) {
+        files = shownFiles.getOrDefault(key(change), ownFile(change));
+      } else {
+        files =
+            diffs && change.file().isPresent()
+                ? List.of(new ShownFile.NoLines("", "the task has diff: false"))
+                : List.of();
+      }
+      return files.stream()
+          .flatMap(file -> diffLines.of(file, hints, host.name()).stream())
+          .toList();
+    }
+
+    /** Returns the file of a change that a module has reported itself, or a cluster has planned. */
+    private static List<ShownFile> ownFile(Change change) {
+      return change.file().orElse(null) instanceof FileText file
+              && file.after() instanceof Content.Inline(var after)
+              && file.before().orElse(Content.utf8("")) instanceof Content.Inline(var before)
+          ? List.of(new ShownFile.Texts(file.path().value(), before, after, false))
+          : List.of();
     }
   }
 

@@ -6,6 +6,7 @@ import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.lookahead.Lookahead;
+import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.FileTextLoader;
@@ -20,6 +21,8 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.module.internal.ChangesFacts;
 import dev.plumb.module.internal.Interactive;
+import dev.plumb.module.internal.ShowsLines;
+import dev.plumb.module.internal.ShowsVersions;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.Exec;
@@ -159,11 +162,31 @@ record HostCall<S extends Record, T>(
     return module.result(call.spec(), state, ran);
   }
 
-  /** Adds the current contents of files, if the task shows a diff. */
-  List<Change> withFileTexts(List<Change> changes) {
-    return task.context().mode().diffs(call.instance())
-        ? FileTextLoader.load(changes, call, session())
-        : changes;
+  /**
+   * Returns changes as people see them: with versions and, if the task shows a diff, with lines.
+   *
+   * @param state what they were planned for
+   */
+  List<Change> shown(List<Change> changes, T state) {
+    List<Change> described =
+        ShowsVersions.of(module, call.spec(), state, changes, session().pendingChanges());
+    if (!task.context().mode().diffs(call.instance())) {
+      return described;
+    }
+    List<FileTextLoader.Loaded> loaded =
+        FileTextLoader.load(
+            described,
+            change -> ShowsLines.of(module, call.spec(), state, change),
+            call,
+            session());
+    task.outcomes().show(loaded, ShowsLines.hintsOf(module, call.spec()));
+    return loaded.stream().map(FileTextLoader.Loaded::change).toList();
+  }
+
+  /** As {@link #shown(List, Object)}, for a plan of this call. */
+  @SuppressWarnings("unchecked") // The impact was made of a state of this module.
+  List<Change> shown(Impact impact) {
+    return impact.state().map(state -> shown(impact.changes(), (T) state)).orElse(List.of());
   }
 
   ProbedCall<S, T> probed(T state) {

@@ -612,7 +612,7 @@ final class ModuleCheck<S extends Record, T> {
     likely = Optional.of(impact);
     task.outcomes().mayMake(impact.changes());
     return unknown.with(
-        onHost.withFileTexts(impact.changes()).stream()
+        onHost.shown(impact).stream()
             .map(
                 each ->
                     new Change(
@@ -649,7 +649,7 @@ final class ModuleCheck<S extends Record, T> {
    * @param found whether a probe found the differences; otherwise the task always acts
    */
   private Outcome recordPending(Impact impact, boolean found, boolean onPendingContent) {
-    List<Change> changes = onHost.withFileTexts(impact.changes());
+    List<Change> changes = onHost.shown(impact);
     DriftTracker.Call checked = DriftTracker.Call.of(session, call, probed.orElseThrow());
     task.context()
         .applied()

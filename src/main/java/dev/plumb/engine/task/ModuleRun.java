@@ -168,13 +168,13 @@ final class ModuleRun<S extends Record, T> {
       case Plan.InSync<T> _ -> inSync(state, waited);
       case Plan.Needed<T>(var changes, _) ->
           labelled(
-              validated(plan, state, () -> change(onHost.withFileTexts(changes), state)),
+              validated(plan, state, () -> change(onHost.shown(changes, state), state)),
               plan,
               state,
               true);
       case Plan.Action<T>(var changes, var verdict) ->
           labelled(
-              validated(plan, state, () -> action(onHost.withFileTexts(changes), state)),
+              validated(plan, state, () -> action(onHost.shown(changes, state), state)),
               plan,
               state,
               verdict == Plan.CheckVerdict.DUE && !(call.spec() instanceof FetchesNewest));

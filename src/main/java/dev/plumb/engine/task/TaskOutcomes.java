@@ -10,8 +10,10 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.ProbeOptions;
+import dev.plumb.engine.session.FileTextLoader;
 import dev.plumb.engine.undo.LastingChanges;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.value.HostName;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -59,6 +61,11 @@ public final class TaskOutcomes {
     hidden |= call.noLog();
     // A call that cannot reach its host never ends as an item.
     events.concerns(call.delegate(), Optional.empty());
+  }
+
+  /** Notes the files that the diffs of the current item show. */
+  void show(List<FileTextLoader.Loaded> loaded, Optional<ShowsLines.Hints> hints) {
+    events.show(loaded, hints);
   }
 
   /** Reports that steps begin. */

@@ -89,7 +89,9 @@ class DatabaseModulesTest {
   @Test
   void createsAUserWithoutShowingThePassword() {
     Plan<Optional<DatabaseRole>> plan =
-        user.plan("{name: app, password: p'w, role_attr_flags: CREATEDB}", Optional.empty()).plan();
+        user.plan("{name: app, password: p'w, role_attr_flags: CREATEDB}", Optional.empty())
+            .describes("user: absent -> present, flags [CREATEDB, INHERIT, LOGIN], with a password")
+            .plan();
 
     assertThat(sql(plan))
         .isEqualTo(

@@ -70,6 +70,7 @@ class FirewallModulesTest {
     ufw.plan(
             "{rule: allow, port: 22, proto: tcp, from_ip: 192.0.2.0/24, comment: ssh}",
             new UfwModule.State(true, Map.of(), false))
+        .describes("rule: absent -> allow from 192.0.2.0/24 to any port 22 proto tcp comment ssh")
         .needs(
             """
             rule: absent -> present

@@ -589,7 +589,10 @@ class AptModuleTest {
                               """,
                               ""),
                           NOT_INTERRUPTED)))
-          .isEqualTo(Reading.of(new AptState.Pending(List.of("curl"), Optional.empty())));
+          .isEqualTo(
+              Reading.of(
+                  new AptState.Pending(
+                      List.of("curl"), Optional.empty(), List.of("curl 7.88.1-10 to 7.88.1-11"))));
     }
 
     @Test

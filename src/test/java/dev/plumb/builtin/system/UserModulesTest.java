@@ -84,6 +84,8 @@ class UserModulesTest {
               "{name: etcd, group: etcd, groups: 'adm, etcd', home: /var/lib/etcd, system: true,"
                   + " shell: /usr/sbin/nologin, create_home: false}",
               new UserState.Absent(true))
+          .describes(
+              "user: absent -> present, system account, group etcd, groups [adm, etcd], shell /usr/sbin/nologin, home /var/lib/etcd, no password")
           .needs(
               """
               user: absent -> present
@@ -524,6 +526,7 @@ class UserModulesTest {
     void addsAGroup() {
       group
           .plan("{name: etcd, gid: 900, system: true}", new GroupModule.State.Absent())
+          .describes("group: absent -> present, gid 900, system group")
           .needs(
               """
               group: absent -> present

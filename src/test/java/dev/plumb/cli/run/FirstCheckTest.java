@@ -117,7 +117,9 @@ class FirstCheckTest {
 
     assertThat(run("check", "-D"))
         .contains(
-            "rule: unknown -> present", "policy: unknown -> deny", "firewall: unknown -> enabled");
+            "rule: unknown -> allow from any to any port 22",
+            "policy: unknown -> deny",
+            "firewall: unknown -> enabled");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.remote.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,17 @@ final class ContainerPlanner {
     String image = spec.imageName().get();
     boolean runs = spec.state() == State.STARTED || spec.state() == State.HEALTHY;
     List<Change> changes = new ArrayList<>();
-    changes.add(change("container", "absent", "created", steps.create(image)));
+    changes.add(
+        new NewThing()
+            .with("image", Optional.of(image))
+            .with("ports", spec.ports())
+            .with("volumes", spec.volumes())
+            .with("mounts", spec.mounts().stream().map(ContainerPlanner::inWords).toList())
+            .with("networks", spec.networks().stream().map(ContainerNetwork::name).toList())
+            .with("network mode", spec.networkMode())
+            .with(spec.privileged().orElse(false), "privileged")
+            .with("capabilities", spec.capabilities())
+            .describe(change("container", "absent", "created", steps.create(image))));
     if (runs) {
       changes.add(change("running", "no", "yes", List.of(steps.start())));
     }
@@ -455,5 +466,9 @@ final class ContainerPlanner {
 
   private static Change change(String property, String before, String after, List<Step> steps) {
     return Change.of(property, before, after, steps.toArray(Step[]::new));
+  }
+
+  private static String inWords(ContainerMount mount) {
+    return mount.source().map(source -> source + ":").orElse("") + mount.target();
   }
 }

@@ -7,6 +7,7 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -186,7 +187,14 @@ final class NetworkPlanner {
   }
 
   private HostChange create(HostName host, String before, String after) {
-    return new HostChange(host, Change.of("network", before, after, NetworkSteps.create(spec)));
+    return new HostChange(
+        host,
+        new NewThing()
+            .with(
+                "subnets",
+                spec.ipamConfig().stream().flatMap(block -> block.get("subnet").stream()).toList())
+            .with(spec.internal().orElse(false), "internal")
+            .describe(Change.of("network", before, after, NetworkSteps.create(spec))));
   }
 
   private boolean isLocal() {

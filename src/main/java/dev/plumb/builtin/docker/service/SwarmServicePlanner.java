@@ -10,6 +10,7 @@ import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.NewThing;
 import dev.plumb.remote.Step;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -95,7 +96,18 @@ final class SwarmServicePlanner {
     }
     Value.Entries wanted = declaredIn(Value.object("Name", spec.name(), "Mode", newMode()));
     return changes(
-        List.of(Change.of("service", "absent", "present")),
+        List.of(
+            new NewThing()
+                .with("image", spec.image())
+                .with(
+                    "ports",
+                    spec.publish().orElse(List.of()).stream()
+                        .map(
+                            port ->
+                                port.publishedPort().map(outer -> outer + ":").orElse("")
+                                    + port.targetPort())
+                        .toList())
+                .describe(Change.of("service", "absent", "present"))),
         List.of(ServiceSteps.create(spec, wanted)),
         wanted,
         false);

@@ -19,6 +19,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -39,7 +40,8 @@ import java.util.stream.Stream;
 public final class GetUrlModule
     implements TaskModule<GetUrlSpec, GetUrlModule.Found>,
         ChangesFiles<GetUrlSpec>,
-        Warns<GetUrlSpec, GetUrlModule.Found> {
+        Warns<GetUrlSpec, GetUrlModule.Found>,
+        ShowsLines<GetUrlSpec, GetUrlModule.Found> {
 
   /**
    * What is found: at the destination, and below it should that be a directory.
@@ -346,6 +348,13 @@ public final class GetUrlModule
                 "File named by the server",
                 Place.NONE,
                 "The URL has a query and no file extension, so the file gets the server's name; plumb 0.1.0 took the name in the URL. Name the file in \"dest\"."))
+        : List.of();
+  }
+
+  @Override
+  public List<Lines> lines(GetUrlSpec spec, Found found, Change change) {
+    return change.property().equals("content")
+        ? List.of(new Lines.None("the file is downloaded"))
         : List.of();
   }
 }

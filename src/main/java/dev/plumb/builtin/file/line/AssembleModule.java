@@ -21,6 +21,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
@@ -42,7 +43,8 @@ import java.util.TreeMap;
 /** Joins the files of a directory on the host into one file. */
 public final class AssembleModule
     implements TaskModule<AssembleModule.Spec, AssembleModule.Found>,
-        ChangesFiles<AssembleModule.Spec> {
+        ChangesFiles<AssembleModule.Spec>,
+        ShowsLines<AssembleModule.Spec, AssembleModule.Found> {
 
   record Spec(
       @Arg(
@@ -258,5 +260,10 @@ public final class AssembleModule
     Map<String, Value> result = found.at().entry().result(spec.dest());
     found.checksum().ifPresent(digits -> result.put("checksum", Value.text(digits)));
     return result;
+  }
+
+  @Override
+  public Optional<Hints> hints(Spec spec) {
+    return Optional.of(new Hints("", spec.access().modeFor(Permissions.NEW_FILE, false)));
   }
 }

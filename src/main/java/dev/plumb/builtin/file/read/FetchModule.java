@@ -11,6 +11,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -26,7 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Copies a file of the host to the control machine. */
-public final class FetchModule implements TaskModule<FetchModule.Spec, FetchModule.Found> {
+public final class FetchModule
+    implements TaskModule<FetchModule.Spec, FetchModule.Found>,
+        ShowsLines<FetchModule.Spec, FetchModule.Found> {
 
   record Spec(
       @Arg(doc = "The file to copy.", example = "/etc/ssh/ssh_host_ed25519_key.pub") RemotePath src,
@@ -173,5 +176,10 @@ public final class FetchModule implements TaskModule<FetchModule.Spec, FetchModu
               result.put("remote_" + key, sum);
             });
     return result;
+  }
+
+  @Override
+  public List<Lines> lines(Spec spec, Found found, Change change) {
+    return List.of(new Lines.None("the file is fetched"));
   }
 }

@@ -106,6 +106,8 @@ class DockerContainerModuleTest {
                   restart_policy: unless-stopped
                   """),
               ABSENT)
+          .describes(
+              "container: absent -> created, image app:1, ports [8888:8888], volumes [/srv:/data:ro], mounts [/srv:/m], networks [calico, other]")
           .needs(
               """
               container: absent -> created

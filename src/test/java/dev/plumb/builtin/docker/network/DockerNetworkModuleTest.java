@@ -146,6 +146,7 @@ class DockerNetworkModuleTest {
               new Missing(true),
               new Missing(true))
           .plan()
+          .describes("network: absent -> present, subnets [192.0.2.0/24], internal")
           .leadsTo(
               """
               node0: network: absent -> present

@@ -76,8 +76,10 @@ class DockerSwarmServiceModuleTest {
   void createsOnAManagerAndWaits() {
     var planned = plan("{name: web, image: app, update_config: {delay: 1m30s}}", EMPTY);
 
-    planned.needs(
-        """
+    planned
+        .describes("service: absent -> present, image app")
+        .needs(
+            """
         node1: service: absent -> present
           run docker API: POST /services/create
           run wait for the tasks of web 120 created

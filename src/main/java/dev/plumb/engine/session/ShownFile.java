@@ -1,0 +1,17 @@
+package dev.plumb.engine.session;
+
+import dev.plumb.value.Bytes;
+
+/** What a diff shows of a file. Secrets are not masked yet. */
+public sealed interface ShownFile {
+
+  /**
+   * @param isPrivate whether one of the texts is in a file of the host that others cannot read
+   */
+  record Texts(String name, Bytes before, Bytes after, boolean isPrivate) implements ShownFile {}
+
+  /**
+   * @param subject the files, or the empty text for those of the whole change
+   */
+  record NoLines(String subject, String why) implements ShownFile {}
+}
