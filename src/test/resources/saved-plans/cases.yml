@@ -431,7 +431,7 @@
   given: iptables -F PLAN || true
   earlier: [iptables: {chain: PLAN, source: 10.1.1.3, jump: RETURN}]
   tasks: [iptables_chain: {chain: PLAN, rules: [{source: 10.1.1.2, jump: RETURN}]}]
-  effects: []
+  effects: ['removes the rule "-s 10.1.1.3/32 -j RETURN" of PLAN']
 - input: its namespace is removed
   earlier: [network_namespace: {name: plan, state: absent}]
   tasks: [network_namespace: {name: plan}, network_link: {name: plan0, type: bridge, namespace: plan}]
