@@ -6,6 +6,7 @@
 # Play "a" on a
 # changed      a  copy TMP/f  [copy playbook.yml:3:7]
 #     content: absent -> sha256:b9e68e1bea3e
+#       (no lines: the task has diff: false)
 #     mode: absent -> 0644
 #
 # Applied in N s: 1 host changed.
