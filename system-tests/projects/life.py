@@ -97,7 +97,7 @@ class Life:
 
     def sync(self) -> Faults:
         if not self.has_ansible:
-            raise NotApplicable("it is no Ansible project")
+            raise NotApplicable("it runs without Ansible")
         theirs, ours = together(lambda: self.peer.ansible("check-other", self.plain.host, "--check"), lambda: self.peer.check("plumb-check"))
         if theirs.status or any(self._unsettled(theirs)):
             own = self.peer.ansible("check-own", self.peer.host, "--check")

@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.SubjectArguments;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -12,26 +13,6 @@ import java.util.stream.Collectors;
 
 /** Finds the path or name that a task without a name manages. */
 final class TaskSubject {
-
-  /** The arguments that name it, the most telling first. None of them takes a credential. */
-  private static final List<String> ARGUMENTS =
-      List.of(
-          "dest",
-          "path",
-          "destfile",
-          "name",
-          "unit",
-          "pkg",
-          "project_src",
-          "dev",
-          "device",
-          "lv",
-          "vg",
-          "port",
-          "chain",
-          "filename",
-          "domain",
-          "user");
 
   private TaskSubject() {}
 
@@ -57,7 +38,7 @@ final class TaskSubject {
   }
 
   private static Optional<String> first(Function<String, Optional<?>> argument) {
-    return ARGUMENTS.stream()
+    return SubjectArguments.NAMES.stream()
         .flatMap(name -> argument.apply(name).stream())
         .map(TaskSubject::text)
         .filter(text -> !text.isEmpty())

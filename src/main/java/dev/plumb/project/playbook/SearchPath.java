@@ -51,7 +51,12 @@ public final class SearchPath {
 
   /** Returns the folders, in order. */
   public List<String> folders() {
-    return folders.stream().map(Path::toString).distinct().toList();
+    // A role at the top of its project has the empty path.
+    return folders.stream()
+        .map(Path::toString)
+        .map(name -> name.isEmpty() ? "." : name)
+        .distinct()
+        .toList();
   }
 
   /** Returns the candidate paths of a file, in order. */
