@@ -531,7 +531,8 @@ public final class EventPublisher {
 
     /** Returns the file of a change that a module has reported itself, or a cluster has planned. */
     private static List<ShownFile> ownFile(Change change) {
-      return change.file().orElse(null) instanceof FileText file
+      FileText file = change.file().orElse(null);
+      return file != null
               && file.after() instanceof Content.Inline(var after)
               && file.before().orElse(Content.utf8("")) instanceof Content.Inline(var before)
           ? List.of(new ShownFile.Texts(file.path().value(), before, after, false))
