@@ -252,7 +252,8 @@ public final class EngineRun {
     RootCauses.warning(shared.hosts().all())
         .map(Event.Warned::new)
         .ifPresent(context.events()::publish);
-    RootCauses.uncheckedCommands(shared.hosts().all(), context.mode().verbosity() > 0)
+    RootCauses.uncheckedCommands(
+            shared.hosts().all(), context.mode().verbosity() > 0, context.inputs().needsAllFiles())
         .map(Event.Warned::new)
         .ifPresent(context.events()::publish);
     Event.RunEnded ended =

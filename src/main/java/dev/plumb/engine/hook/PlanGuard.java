@@ -4,7 +4,8 @@ import dev.plumb.change.Change;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.project.playbook.Task;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,8 @@ public interface PlanGuard {
   enum Assumption {
     /** The apply skips what the playbook skips with {@code ansible_check_mode}. */
     CHECK_MODE,
+    /** A command changes only what it names, so that later tasks read the same as before it. */
+    NO_SIDE_EFFECTS,
     /** Updated package lists have no newer versions. */
     NO_UPGRADES,
     /** A task that is in sync returns the same values after earlier changes to its thing. */
@@ -53,13 +56,19 @@ public interface PlanGuard {
    *     nothing if the task was skipped or its arguments are unknown
    */
   default void ended(
-      Task task, TaskResult result, List<Change> changes, Optional<List<Object>> declaration) {}
+      TaskInstance instance,
+      TaskResult result,
+      List<Change> changes,
+      Optional<List<Object>> declaration) {}
 
   /** Called in a check for a call of which only the condition is unknown. */
   default void mayCall(HostName host, String task, ModuleCall<?, ?> call) {}
 
   /** Called in a check for a task that may change a host with arguments that are not known yet. */
   default void hasUnknownArguments(HostName host, String task) {}
+
+  /** Called for the old and the new text of a file that a task copies from a tree on its host. */
+  default void showsCopy(HostName host, String path, List<Bytes> texts) {}
 
   /** Called in a check for an include whose tasks are not known yet. */
   default void hasUnknownTasks() {}

@@ -75,6 +75,7 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   private final Map<Step, TaskInstance> commands = new HashMap<>();
   private int providedCount;
   private boolean hasUpdatingTask;
+  private boolean hasCommand;
 
   /** The paths whose content changes after each housekeeping, or since the run began. */
   private final Map<Housekeeping, NavigableMap<String, TaskInstance>> sinceHousekeeping =
@@ -97,7 +98,13 @@ public final class PendingChanges implements ShowsVersions.Earlier {
     unplanned.add(task, texts);
     if (task.task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
       opaque.add(task);
+      hasCommand = true;
     }
+  }
+
+  /** Returns whether an earlier task would or may run a command that changes the host. */
+  public synchronized boolean hasCommand() {
+    return hasCommand;
   }
 
   /** Adds the housekeeping of a plan, whether or not the check reports it. */

@@ -578,6 +578,9 @@ public final class Preparer {
       }
     }
 
+    /**
+     * @param index of the item; -1 for the loop itself
+     */
     private HostScope scope(int index, Map<String, Value> local) {
       return new HostScope(
               run,
@@ -586,7 +589,7 @@ public final class Preparer {
               Optional.of(task),
               local,
               moment.withNotYetSet(this::isNotYetSet))
-          .ofCall(index, asInApply);
+          .ofCall(() -> instance.identity() + index, asInApply);
     }
 
     private static String reason(UnknownValueException e) {

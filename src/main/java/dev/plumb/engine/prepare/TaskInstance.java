@@ -14,6 +14,7 @@ import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.RoleUse;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.WhenCondition;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,7 @@ public final class TaskInstance {
   private final int depth;
   private final boolean isHandler;
   private final @Nullable TaskInstance parent;
+  private final Position position;
 
   /** The include that has added this handler to the play during the run. */
   private @Nullable TaskInstance addedBy;
@@ -75,8 +78,22 @@ public final class TaskInstance {
   /** Included tasks, and the handlers of their roles. */
   public record Included(List<TaskInstance> instances, List<TaskInstance> handlers) {}
 
+  /**
+   * Where an instance is in its play. Unlike the variables of its includes, it is the same in each
+   * run.
+   *
+   * @param item of the loop of the include
+   * @param number among the tasks of the play or of the include
+   */
+  record Position(Optional<Position> include, int item, int number) {
+
+    static Position of(int number) {
+      return new Position(Optional.empty(), 0, number);
+    }
+  }
+
   TaskInstance(Play play, Task task) {
-    this(play, task, 0, new AtomicInteger(), Map.of(), false, null);
+    this(play, task, 0, new AtomicInteger(), Map.of(), false, null, Position.of(0));
   }
 
   private TaskInstance(
@@ -86,7 +103,9 @@ public final class TaskInstance {
       AtomicInteger nested,
       Map<String, Value> outerVars,
       boolean isHandler,
-      @Nullable TaskInstance parent) {
+      @Nullable TaskInstance parent,
+      Position position) {
+    this.position = position;
     this.parent = parent;
     this.isHandler = isHandler;
     this.nested = nested;
@@ -98,17 +117,44 @@ public final class TaskInstance {
   }
 
   public static List<TaskInstance> of(Play play, List<Task> tasks) {
-    return tasks.stream().map(task -> new TaskInstance(play, task)).toList();
+    return IntStream.range(0, tasks.size())
+        .mapToObj(
+            i ->
+                new TaskInstance(
+                    play,
+                    tasks.get(i),
+                    0,
+                    new AtomicInteger(),
+                    Map.of(),
+                    false,
+                    null,
+                    Position.of(i)))
+        .toList();
   }
 
   public static List<TaskInstance> ofHandlers(Play play, List<Task> handlers) {
-    return handlers.stream()
-        .map(task -> new TaskInstance(play, task, 0, new AtomicInteger(), Map.of(), true, null))
+    return IntStream.range(0, handlers.size())
+        .mapToObj(
+            i ->
+                new TaskInstance(
+                    play,
+                    handlers.get(i),
+                    0,
+                    new AtomicInteger(),
+                    Map.of(),
+                    true,
+                    null,
+                    Position.of(i)))
         .toList();
   }
 
   public Play play() {
     return play;
+  }
+
+  /** Returns a text that no other instance of its play has, and that is the same in each run. */
+  public String identity() {
+    return Canonical.text(List.of(task.location().place().toString(), position));
   }
 
   public Task task() {
@@ -181,7 +227,12 @@ public final class TaskInstance {
           loopVars.putAll(call.loopVars());
           // For each item: blocks and the conditions of includes are compared by identity.
           Included read =
-              instances(task.include().orElseThrow().read(what), loopVars, depth + 1, preparer);
+              instances(
+                  task.include().orElseThrow().read(what),
+                  loopVars,
+                  depth + 1,
+                  call.index(),
+                  preparer);
           if (!checked.contains(what)) {
             preparer.admit(read);
             checked.add(what);
@@ -201,33 +252,39 @@ public final class TaskInstance {
    * @throws BadInputException with all problems of the included tasks
    */
   public Included readAgain(EarlyRead<Include.IncludedTasks> include, Preparer preparer) {
-    Included read = instances(include.readAgain(), outerVars, depth, preparer);
+    Included read = instances(include.readAgain(), outerVars, depth, -1, preparer);
     preparer.admit(read);
     return read;
   }
 
   private Included instances(
-      Include.IncludedTasks found, Map<String, Value> loopVars, int level, Preparer preparer) {
+      Include.IncludedTasks found,
+      Map<String, Value> loopVars,
+      int level,
+      int item,
+      Preparer preparer) {
     preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
     found.tasks().stream().filter(each -> !preparer.isSelected(each)).forEach(unselected::add);
+    Position outside = new Position(Optional.of(position), item, 0);
     return new Included(
-        found.tasks().stream()
-            .filter(each -> isHandler || preparer.isSelected(each))
-            .map(
-                each ->
+        IntStream.range(0, found.tasks().size())
+            .filter(i -> isHandler || preparer.isSelected(found.tasks().get(i)))
+            .mapToObj(
+                i ->
                     new TaskInstance(
                         play,
-                        each.withOuterVars(loopVars),
+                        found.tasks().get(i).withOuterVars(loopVars),
                         level,
                         nested,
                         loopVars,
                         isHandler,
-                        level > depth ? this : parent))
+                        level > depth ? this : parent,
+                        new Position(outside.include(), item, i)))
             .toList(),
-        handlers(found.handlers(), loopVars));
+        handlers(found.handlers(), loopVars, outside));
   }
 
-  private List<TaskInstance> handlers(List<Task> found, Map<String, Value> loopVars) {
+  private List<TaskInstance> handlers(List<Task> found, Map<String, Value> loopVars, Position at) {
     Set<List<RoleUse>> withItem =
         found.stream()
             .filter(each -> !loopVars.isEmpty() && mayUse(each, loopVars.keySet()))
@@ -237,22 +294,22 @@ public final class TaskInstance {
         .map(
             each ->
                 withItem.contains(roleUses(each))
-                    ? handler(each.withOuterVars(loopVars), loopVars, this)
-                    : handler(each, Map.of(), this))
+                    ? handler(each.withOuterVars(loopVars), loopVars, this, at)
+                    : handler(each, Map.of(), this, at))
         .toList();
   }
 
   private TaskInstance handler(
-      Task handler, Map<String, Value> loopVars, @Nullable TaskInstance include) {
+      Task handler, Map<String, Value> loopVars, @Nullable TaskInstance include, Position at) {
     TaskInstance made =
-        new TaskInstance(play, handler, 0, new AtomicInteger(), loopVars, true, null);
+        new TaskInstance(play, handler, 0, new AtomicInteger(), loopVars, true, null, at);
     made.addedBy = include;
     return made;
   }
 
   /** Returns a new instance of this handler, for another run of its play. */
   public TaskInstance copyOfHandler() {
-    return handler(task, outerVars, addedBy);
+    return handler(task, outerVars, addedBy, position);
   }
 
   /** Discards what it has included before its turn, if that was an empty file. */

@@ -15,9 +15,11 @@ import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -34,8 +36,10 @@ public final class FileTextLoader {
 
   /**
    * @param change with the old text of its own file, on which a saved plan depends
+   * @param isTree whether the files come from a directory of the host, which no digest of the
+   *     change covers
    */
-  public record Loaded(Change change, List<ShownFile> files) {}
+  public record Loaded(Change change, List<ShownFile> files, boolean isTree) {}
 
   /**
    * @param bytes of a larger file, one more than the limit
@@ -66,12 +70,13 @@ public final class FileTextLoader {
       ModuleCall<?, ?> call,
       HostSession session) {
     return call.noLog()
-        ? changes.stream().map(change -> new Loaded(change, List.of())).toList()
+        ? changes.stream().map(change -> new Loaded(change, List.of(), false)).toList()
         : new FileTextLoader(call, session).load(changes, lines);
   }
 
   private List<Loaded> load(List<Change> changes, Function<Change, List<Lines>> lines) {
     List<List<Supplier<ShownFile>>> all = new ArrayList<>();
+    Set<String> trees = new HashSet<>();
     for (Change change : changes) {
       List<Supplier<ShownFile>> own = new ArrayList<>();
       if (change.file().orElse(null) instanceof FileText file) {
@@ -80,7 +85,12 @@ public final class FileTextLoader {
           request(file.path());
         }
       } else {
-        lines.apply(change).forEach(each -> add(own, each));
+        for (Lines each : lines.apply(change)) {
+          add(own, each);
+          if (each instanceof Lines.CopiedTree) {
+            trees.add(change.property());
+          }
+        }
       }
       all.add(own);
     }
@@ -88,7 +98,10 @@ public final class FileTextLoader {
     List<Loaded> loaded = new ArrayList<>();
     for (int i = 0; i < changes.size(); i++) {
       loaded.add(
-          new Loaded(withOldText(changes.get(i)), all.get(i).stream().map(Supplier::get).toList()));
+          new Loaded(
+              withOldText(changes.get(i)),
+              all.get(i).stream().map(Supplier::get).toList(),
+              trees.contains(changes.get(i).property())));
     }
     return loaded;
   }

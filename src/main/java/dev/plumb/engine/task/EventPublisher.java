@@ -29,6 +29,7 @@ import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.Target;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
@@ -247,7 +248,14 @@ public final class EventPublisher {
     /** Notes the files that the diffs of the next item show. */
     void show(List<FileTextLoader.Loaded> loaded, Optional<ShowsLines.Hints> ofCall) {
       hints = ofCall;
-      loaded.forEach(each -> shownFiles.put(key(each.change()), each.files()));
+      for (FileTextLoader.Loaded each : loaded) {
+        shownFiles.put(key(each.change()), each.files());
+        for (ShownFile file : each.isTree() ? each.files() : List.<ShownFile>of()) {
+          if (file instanceof ShownFile.Texts(String name, Bytes before, Bytes after, _)) {
+            guard.showsCopy(host.name(), redaction.apply(name), List.of(before, after));
+          }
+        }
+      }
     }
 
     /** It stays when a change becomes the preview of an unknown result. */
@@ -301,7 +309,7 @@ public final class EventPublisher {
     }
 
     private void publishEnd(TaskResult result, boolean isItem, Outcome outcome) {
-      guard.ended(instance.task(), result, outcome.changes(), declaration);
+      guard.ended(instance, result, outcome.changes(), declaration);
       declaration = Optional.of(List.of());
       possibleCall = Optional.empty();
       mayMake(List.of());
@@ -384,6 +392,10 @@ public final class EventPublisher {
       boolean isUnknown = outcome.status() == Status.UNKNOWN;
       // The changes of a preview lack their former values.
       List<Change> changes = isUnknown ? possibleChanges : outcome.changes();
+      if (isUnknown && declaration.isEmpty() && possibleCall.isEmpty()) {
+        return StatesEffects.ofWritten(instance.task().args(), "what \"" + task + "\" names")
+            .map(each -> List.of(shown(each, hidden)));
+      }
       return endingCall
           .or(() -> possibleCall)
           .filter(_ -> isUnknown || outcome.status() == Status.CHANGED)

@@ -49,6 +49,12 @@ final class FileSecrets {
 
   private static final Pattern SETTING = Pattern.compile("(\\s*+([\\w.-]++)\\s++)(\\S++);?\\s*+");
 
+  /** A constant of PHP, an element of XML, and the keys of WireGuard and of a kubeconfig. */
+  private static final Pattern NAMED_SECRET =
+      Pattern.compile(
+          "(?i)(?:(?:password|passwd|secret|token|_key|_salt)(?:['\"]\\s*+,\\s*+['\"]|>)"
+              + "|(?:preshared_?key|private_?key|key-data)\\s*+[=:]\\s*+)(?=[^\\s<])");
+
   /** A line that begins with a schedule. */
   private static final Pattern JOB = Pattern.compile("@\\w+ly|@reboot|(?:[\\d*/,-]+\\s+){3}");
 
@@ -134,6 +140,10 @@ final class FileSecrets {
       if (!Credentials.mask(assigned).equals(assigned)) {
         return setting.group(1) + Secret.MASK;
       }
+    }
+    Matcher named = NAMED_SECRET.matcher(masked);
+    if (hasUnknownSecrets && named.find()) {
+      return masked.substring(0, named.end()) + Secret.MASK;
     }
     Matcher key = KEY_BEGIN.matcher(masked);
     if (key.find()) {

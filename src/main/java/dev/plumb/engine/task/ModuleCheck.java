@@ -509,13 +509,25 @@ final class ModuleCheck<S extends Record, T> {
         || !task.context().mode().check()
         || outcome.status() != Status.OK
         || addsOwnFacts()
-        || !pending.changesThingOf(impact, onPendingContent)
-        || assumes(PlanGuard.Assumption.SAME_RESULT)) {
+        || !(mayFollowCommand() || hasOtherResult(impact, onPendingContent))) {
       return outcome;
     }
     Map<String, Value> names = new LinkedHashMap<>(outcome.result());
     names.keySet().retainAll(NAMES);
     return Outcome.of(Status.OK, true).with(names);
+  }
+
+  private boolean hasOtherResult(Impact impact, boolean onPendingContent) {
+    return pending.changesThingOf(impact, onPendingContent)
+        && !assumes(PlanGuard.Assumption.SAME_RESULT);
+  }
+
+  /** A playbook reads the host after an installer to see what that has done. */
+  private boolean mayFollowCommand() {
+    return call.needsHost()
+        && (module instanceof ReadOnlyModule || call.query() != Query.NONE)
+        && pending.hasCommand()
+        && !assumes(PlanGuard.Assumption.NO_SIDE_EFFECTS);
   }
 
   /** Returns the outcome of a call that may fail only on what an earlier task takes away. */

@@ -69,24 +69,29 @@ public final class RootCauses {
   /**
    * Returns a warning of the commands that roles run only for their effect, although they report no
    * change. The user has not written that promise, and the check relies on it.
+   *
+   * @param isPlan whether to name all such commands, also the playbook's own
    */
-  public static Optional<Diagnostic> uncheckedCommands(Collection<HostRun> hosts, boolean verbose) {
+  public static Optional<Diagnostic> uncheckedCommands(
+      Collection<HostRun> hosts, boolean verbose, boolean isPlan) {
     List<String> all =
         hosts.stream()
             .flatMap(host -> host.unknowns().notRun().stream())
-            .filter(instance -> !instance.isHandler())
+            .filter(instance -> isPlan || !instance.isHandler())
             .map(TaskInstance::task)
             .filter(
                 task ->
                     task.neverChanges()
                         && task.register().isEmpty()
-                        && task.location().role().isPresent()
-                        && AnsibleRule.UNCHECKED_COMMANDS_ARE_NAMED.appliesTo(task.language()))
+                        && (isPlan
+                            || (task.location().role().isPresent()
+                                && AnsibleRule.UNCHECKED_COMMANDS_ARE_NAMED.appliesTo(
+                                    task.language()))))
             .map(task -> "\n    %s (%s)".formatted(task.name(), task.location().place()))
             .distinct()
             .toList();
     String lines =
-        verbose || all.size() <= MAX_COMMANDS
+        verbose || isPlan || all.size() <= MAX_COMMANDS
             ? String.join("", all)
             : String.join("", all.subList(0, MAX_COMMANDS))
                 + "\n    and %d more; -v shows all".formatted(all.size() - MAX_COMMANDS);

@@ -108,27 +108,16 @@ public final class HostScope implements Scope {
   /**
    * Makes this the scope of the conditions and arguments of a call, which a plan must predict.
    *
-   * @param index of the loop's item; -1 for the loop itself
+   * @param call tells it from the other calls of its play
    * @param asInApply whether {@code ansible_check_mode} is false even in a check
    */
-  public HostScope ofCall(int index, boolean asInApply) {
+  public HostScope ofCall(Supplier<String> call, boolean asInApply) {
     checkMode = Optional.of(asInApply ? () -> Value.bool(false) : run::checkModeOfCall);
-    Task own = task.orElseThrow();
-    varying = varying(Optional.of(() -> identity(own, index)));
+    varying =
+        varying(
+            Optional.of(
+                () -> Canonical.text(List.of(host.host(), run.numberOf(play), call.get()))));
     return this;
-  }
-
-  private String identity(Task own, int index) {
-    return Canonical.text(
-        List.of(
-            host.host(),
-            play.place().toString(),
-            own.location().place().toString(),
-            own.location().includes().size(),
-            own.location().role().map(Role::params),
-            own.inherited().vars(),
-            own.inherited().params(),
-            index));
   }
 
   private VaryingValues varying(Optional<Supplier<String>> purpose) {

@@ -96,6 +96,7 @@ public final class RunVars {
   private final Map<Place, Value.Entries> roleDefaults = new ConcurrentHashMap<>();
 
   private final Map<Place, Value.Entries> roleVars = new ConcurrentHashMap<>();
+  private final Map<Play, Integer> playNumbers = new IdentityHashMap<>();
   private final RoleNames roleNames = new RoleNames();
 
   /** The variables of plays whose files have changed. */
@@ -168,6 +169,7 @@ public final class RunVars {
     this.index = Index.of(inventory);
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
+        playNumbers.put(play, playNumbers.size());
         play.tasks().forEach(task -> addNames(variablesSetBy(task)));
         play.handlers().forEach(task -> addNames(variablesSetBy(task)));
       }
@@ -181,6 +183,11 @@ public final class RunVars {
   /** Sets the time and the random values of a plan. */
   public void keep(KeptValues values) {
     kept = Optional.of(values);
+  }
+
+  /** Tells the plays of a playbook that is imported twice apart. */
+  String numberOf(Play play) {
+    return play.place() + " " + playNumbers.getOrDefault(play, -1);
   }
 
   Optional<KeptValues> kept() {

@@ -200,7 +200,12 @@ final class EncodingFilters {
   /** The digest of a random number is a common way to make a password, which no plan may show. */
   private static String secretIfRandom(String digest, Surroundings around) {
     if (around.varying().hasKeptRandom()) {
-      around.redaction().register(Secret.of(digest));
+      // Playbooks cut it to the length that they need.
+      for (int length : List.of(8, 10, 12, 16, 20, 24, 32, 40, 48, 64, digest.length())) {
+        around
+            .redaction()
+            .register(Secret.of(digest.substring(0, Math.min(length, digest.length()))));
+      }
     }
     return digest;
   }

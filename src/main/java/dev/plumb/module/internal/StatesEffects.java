@@ -3,6 +3,7 @@ package dev.plumb.module.internal;
 import dev.plumb.change.Change;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Footprint;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -37,5 +38,20 @@ public interface StatesEffects {
 
   static boolean isBuiltIn(Record spec) {
     return spec.getClass().getPackageName().startsWith("dev.plumb.builtin.");
+  }
+
+  /** Returns the effect of a task of which only the arguments without templates are known. */
+  static Optional<HostEffect> ofWritten(Value args, String object) {
+    String state =
+        args instanceof Value.Entries all ? all.get("state").map(Value::toString).orElse("") : "";
+    return Optional.ofNullable(
+            switch (state) {
+              case "absent" -> HostEffect.Kind.REMOVE;
+              case "restarted" -> HostEffect.Kind.RESTART;
+              case "reloaded" -> HostEffect.Kind.RELOAD;
+              case "stopped" -> HostEffect.Kind.STOP;
+              default -> null;
+            })
+        .map(kind -> new HostEffect(kind, object, Optional.empty()));
   }
 }

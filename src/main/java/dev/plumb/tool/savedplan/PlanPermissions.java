@@ -8,9 +8,9 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.internal.Housekeeping;
-import dev.plumb.project.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;
 import java.util.List;
@@ -140,13 +140,16 @@ final class PlanPermissions implements PlanGuard, InputObserver {
   }
 
   private @Nullable PlannedCalls calls(HostName host, ModuleCall<?, ?> call) {
-    return reached.get(PlannedCalls.Key.of(host, call.instance().task()));
+    return reached.get(PlannedCalls.Key.of(host, call.instance()));
   }
 
   /** Housekeeping and tasks with {@code changed_when: false} change a host without asking. */
   @Override
   public void ended(
-      Task task, TaskResult result, List<Change> changes, Optional<List<Object>> declaration) {
+      TaskInstance instance,
+      TaskResult result,
+      List<Change> changes,
+      Optional<List<Object>> declaration) {
     if (!changes.isEmpty() && result.status() != Status.REFUSED) {
       changed.add(result.target());
     }

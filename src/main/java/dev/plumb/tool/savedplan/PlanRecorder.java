@@ -5,11 +5,13 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
+import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.project.inventory.Inventory;
@@ -47,11 +49,16 @@ final class PlanRecorder implements PlanGuard, InputObserver {
    * @param declaration the digest of the arguments, user, delegate and environment, if known
    */
   record Result(
-      Task task,
+      TaskInstance instance,
       TaskResult reported,
       List<Change> changes,
       Optional<String> declaration,
-      boolean isSumOfLoop) {}
+      boolean isSumOfLoop) {
+
+    Task task() {
+      return instance.task();
+    }
+  }
 
   private static final String FILE = "the file ";
   private static final String HOST_VARS = "the inventory variables of ";
@@ -128,6 +135,16 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   /** Returns whether a check with assumptions can differ from one without. */
   boolean hasMetAssumption() {
     return hasMetAssumption;
+  }
+
+  @Override
+  public synchronized void showsCopy(HostName host, String path, List<Bytes> texts) {
+    // The versions that kept no values showed no such lines.
+    if (values.isPresent()) {
+      digests.put(
+          "the copy to %s on %s".formatted(path, host),
+          digest(texts.stream().map(Bytes::sha256).toList()));
+    }
   }
 
   @Override
@@ -257,13 +274,18 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   @Override
   public synchronized void ended(
-      Task task, TaskResult result, List<Change> changes, Optional<List<Object>> declaration) {
+      TaskInstance instance,
+      TaskResult result,
+      List<Change> changes,
+      Optional<List<Object>> declaration) {
+    Task task = instance.task();
     source(result.place());
     ran.add(task);
     // Those of include_vars are in another file.
     task.args().forEachScalar(value -> source(value.place()));
     PlannedCalls calls =
-        tasks.computeIfAbsent(PlannedCalls.Key.of(result.host(), task), _ -> new PlannedCalls());
+        tasks.computeIfAbsent(
+            PlannedCalls.Key.of(result.host(), instance), _ -> new PlannedCalls());
     Optional<String> declared = declaration.map(this::digest);
     if (result.status() != Status.SKIPPED) {
       notSkipped.add(List.of(result.host(), task.location().place()));
@@ -292,12 +314,14 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     for (int i = 2; digests.containsKey(unique); i++) {
       unique = name + ", run " + i;
     }
-    // The changes of an unknown task are only a preview of what its arguments declare.
+    // The changes of an unknown task are only a preview, unless the check mode alone hides them.
     List<Change> certain =
-        result.status() == Status.UNKNOWN ? List.of() : Housekeeping.without(changes);
+        result.status() == Status.UNKNOWN && !result.hasCause(ResultCause.Kind.CHECK_MODE)
+            ? List.of()
+            : Housekeeping.without(changes);
     digests.put(unique, result.status() + " " + digest(List.of(certain, declared)));
     boolean isSumOfLoop = declaration.filter(List::isEmpty).isPresent();
-    results.put(unique, new Result(task, result, changes, declared, isSumOfLoop));
+    results.put(unique, new Result(instance, result, changes, declared, isSumOfLoop));
     hasUnknown |= result.status() == Status.UNKNOWN;
     if (!isSumOfLoop && !result.printsMessage()) {
       // Steps say all that happens, so a list of packages may have grown by another plan's.
@@ -329,7 +353,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   synchronized void permitOnly(Result result, Set<String> declarations) {
     PlannedCalls calls = new PlannedCalls();
     calls.planned.addAll(declarations);
-    tasks.put(PlannedCalls.Key.of(result.reported().host(), result.task()), calls);
+    tasks.put(PlannedCalls.Key.of(result.reported().host(), result.instance()), calls);
   }
 
   /** Sets whether tasks that the check did not reach may change their hosts. */
@@ -360,7 +384,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     for (Result result : results.values()) {
       if (taskNames.contains(taskName(result.reported()))) {
         tasks.computeIfAbsent(
-                    PlannedCalls.Key.of(result.reported().host(), result.task()),
+                    PlannedCalls.Key.of(result.reported().host(), result.instance()),
                     _ -> new PlannedCalls())
                 .hasUnknownArguments =
             true;
@@ -455,7 +479,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
         "if reached " + digest(List.of(host, task, call.declaration())),
         "the task \"%s\" on %s".formatted(task, host));
     tasks
-        .computeIfAbsent(PlannedCalls.Key.of(host, call.instance().task()), _ -> new PlannedCalls())
+        .computeIfAbsent(PlannedCalls.Key.of(host, call.instance()), _ -> new PlannedCalls())
         .conditional
         .add(digest(call.declaration()));
   }

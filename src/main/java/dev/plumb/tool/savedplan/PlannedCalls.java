@@ -1,7 +1,7 @@
 package dev.plumb.tool.savedplan;
 
 import dev.plumb.diagnostic.Place;
-import dev.plumb.project.playbook.Block;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
@@ -15,15 +15,18 @@ import java.util.Set;
  */
 final class PlannedCalls {
 
-  /** A file of tasks may be included several times: with other variables, or in a rescue. */
+  /** A file of tasks may be included several times, and its variables can differ in each run. */
   record Key(HostName host, Place task, String inclusion) {
 
-    static Key of(HostName host, Task task) {
-      List<Block.Part> parts = task.location().blocks().stream().map(Block.Position::part).toList();
+    /** Several includes can bring the same handler, so only its variables tell it from others. */
+    static Key of(HostName host, TaskInstance instance) {
+      Task task = instance.task();
       return new Key(
           host,
           task.location().place(),
-          Canonical.text(List.of(task.inherited().vars(), task.inherited().params(), parts)));
+          instance.isHandler()
+              ? Canonical.text(List.of(task.inherited().vars(), task.inherited().params()))
+              : instance.identity());
     }
   }
 

@@ -63,7 +63,8 @@ class KeptValuesTest {
       strings = {
         "lookup('password', '/dev/null')",
         "99999999 | random | to_uuid",
-        "99999999 | random | hash('sha1')"
+        "99999999 | random | hash('sha1')",
+        "(99999999 | random | hash('sha256'))[:32]"
       })
   void showsNoGeneratedPassword(String value) throws IOException {
     project.plan("- copy: {dest: DIR/out, content: \"{{ %s }}\", force: false}".formatted(value));
@@ -94,6 +95,36 @@ class KeptValuesTest {
       }
     }
     assertThat(passwords).hasSize(24).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "- {hosts: a, tasks: [include_tasks: gen.yml, include_tasks: gen.yml]}",
+        "- {hosts: a, tasks: [import_tasks: gen.yml, import_tasks: gen.yml]}",
+        "- {hosts: a, tasks: [{include_tasks: '{{ item }}.yml', loop: [gen, gen]}]}",
+        "- {hosts: a, tasks: [{include_tasks: gen.yml, loop: '{{ [1, 1] }}'}]}",
+        "[import_playbook: play.yml, import_playbook: play.yml]"
+      })
+  void givesEachUseOfAFileAnotherPassword(String play) throws IOException {
+    project.write(
+        "gen.yml", "- shell: echo {{ lookup('password', '/dev/null chars=digits') }} >>DIR/out");
+    project.write("play.yml", "- {hosts: a, tasks: [import_tasks: gen.yml]}");
+    project.planPlay(play);
+    assertThat(project.apply("--allow-declared")).as(project.output()).isZero();
+    assertThat(project.read("out").lines()).hasSize(2).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void keepsTheValuesOfAnIncludeWhoseItemsHaveTimes() throws IOException {
+    project.write(
+        "gen.yml", "- copy: {dest: DIR/out, content: \"{{ lookup('password', '/dev/null') }}\"}");
+    project.plan(
+        """
+        - {command: 'true', loop: [1], register: all, changed_when: false, check_mode: false}
+        - {include_tasks: gen.yml, loop: '{{ all.results }}'}
+        """);
+    assertThat(project.applyAsPrinted()).as(project.output()).isZero();
   }
 
   @Test

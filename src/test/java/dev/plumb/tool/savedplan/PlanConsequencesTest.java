@@ -38,6 +38,13 @@ class PlanConsequencesTest {
           - {name: handler, copy: {dest: DIR/handled, content: x}}
       """;
 
+  private static final String AFTER_SETUP =
+      """
+      - {command: sh DIR/setup%s}
+      - {stat: {path: DIR/marker}, register: marker}
+      - {copy: {dest: DIR/out, content: x}, when: marker.stat.exists}
+      """;
+
   private void planHiddenChange() throws IOException {
     project.write("one", "");
     project.write("two", "two");
@@ -82,20 +89,63 @@ class PlanConsequencesTest {
   }
 
   @Test
+  void showsWhatDependsOnAReadAfterACommand() throws IOException {
+    project.write("setup", "touch DIR/marker");
+    project.plan(AFTER_SETUP.formatted(""));
+    assertThat(project.output()).contains("unknown=2").endsWith(" --allow-declared\n");
+    assertThat(project.applyAsPrinted()).as(project.output()).isZero();
+    assertThat(project.file("out")).exists();
+  }
+
+  @Test
   void runsASkippedTaskForAnOutdatedResultOnlyWithUnknownArguments() throws IOException {
-    project.write("spoil", "touch DIR/marker");
-    String tasks =
-        """
-        - command: sh DIR/spoil
-        - {stat: {path: DIR/marker}, register: marker}
-        - {copy: {dest: DIR/out, content: x}, when: marker.stat.exists}
-        """;
+    project.write("setup", "touch DIR/marker");
+    String tasks = AFTER_SETUP.formatted(", changed_when: false");
     project.plan(tasks);
+    assertThat(project.output()).contains("Commands not checked");
     assertThat(project.apply("--allow-declared")).isEqualTo(6);
     Files.delete(project.file("marker"));
     project.plan(tasks);
     assertThat(project.apply("--allow-unknown")).as(project.output()).isZero();
     assertThat(project.file("out")).exists();
+  }
+
+  @Test
+  void refusesAnEditOfAFileThatTheCheckModeGuards() throws IOException {
+    project.write("out", "old");
+    project.plan("- {copy: {dest: DIR/out, content: new}, when: not ansible_check_mode}");
+    project.write("out", "hot fix");
+    assertThat(project.applyAsPrinted()).isEqualTo(6);
+    assertThat(project.file("out")).hasContent("hot fix");
+  }
+
+  @Test
+  void refusesAnotherSourceOfATreeOnTheHost() throws IOException {
+    project.write("from/file", "reviewed");
+    project.write("to/other", "");
+    project.plan("- copy: {src: DIR/from/, dest: DIR/to/, remote_src: true}");
+    project.write("from/file", "edited");
+    assertThat(project.apply("--allow-unknown")).isEqualTo(6);
+    project.write("from/file", "reviewed");
+    assertThat(project.apply()).as(project.output()).isZero();
+  }
+
+  @Test
+  void showsThatATaskWithAnUnknownPathRemoves() throws IOException {
+    project.plan(
+        "- {command: 'true', register: old}\n- {name: clean, file: {path: '{{ item }}', state: absent}, loop: '{{ old.stdout_lines }}'}");
+    assertThat(project.output()).contains("may remove what \"clean\" names");
+  }
+
+  @Test
+  void masksTheSecretsOfACopiedFile() throws IOException {
+    project.write(
+        "settings",
+        "define('DB_PASSWORD', 'leak one');\nPresharedKey = leak2\n    client-key-data: leak3\n<password>leak4</password>\npasswd_ok files\n");
+    project.plan("- copy: {src: DIR/settings, dest: DIR/out}");
+    assertThat(project.output() + project.read("plan"))
+        .doesNotContain("leak")
+        .contains("+passwd_ok files");
   }
 
   @ParameterizedTest
