@@ -326,7 +326,12 @@ public final class Engine implements RunExecutor {
     }
     TaskContext context =
         new TaskContext(
-            new TaskMode(check, options.diff(), options.verbosity(), hooks.repair()),
+            new TaskMode(
+                check,
+                options.diff(),
+                options.verbosity(),
+                hooks.repair(),
+                options.records().safe() && !check),
             preparer,
             new TaskExpressions(vars, templates),
             hooks.inputs(),
@@ -358,7 +363,6 @@ public final class Engine implements RunExecutor {
                 () -> preparer.inputs().inventory().vars().keySet(),
                 publisher::warn),
             options.forceHandlers(),
-            options.records().safe() && !check,
             hooks.accepts()),
         modules,
         options,

@@ -10,7 +10,6 @@ import java.util.function.Predicate;
  * What the plays of a run share.
  *
  * @param forceHandlers whether every play runs handlers also on hosts where a task failed
- * @param isSafe whether the run is a safe apply
  * @param accepts whether to run the task of this name, as the user decides meanwhile
  */
 public record PlayContext(
@@ -19,5 +18,4 @@ public record PlayContext(
     InventoryUpdater inventory,
     MarkerOwners markers,
     boolean forceHandlers,
-    boolean isSafe,
     Predicate<String> accepts) {}

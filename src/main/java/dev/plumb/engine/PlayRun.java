@@ -298,7 +298,7 @@ public final class PlayRun {
 
   private void resetConnection(HostRun host) {
     boolean hasMoved = host.followLogin(context.sessions(), play);
-    if (shared.isSafe()
+    if (context.mode().isSafe()
         && !hasMoved
         && host.login().newLogin().isLost(context.sessions(), host.session(), play)) {
       // A later task may open the way again. Otherwise the undo needs this connection.

@@ -86,6 +86,15 @@ class NewLoginLabTest {
   }
 
   @Test
+  void keepsTheLastConnectionWhileItWaitsForANewOne() {
+    String tasks =
+        "- command: iptables -A INPUT -p tcp --syn -j REJECT\n- wait_for_connection: {timeout: 1}";
+
+    assertThat(LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(3).out())
+        .contains("No connection", "the login on node1 failed, and works again.");
+  }
+
+  @Test
   @Tag("long")
   void stopsARolloutThatEndsTheOpenConnectionToo() throws IOException {
     Path site =

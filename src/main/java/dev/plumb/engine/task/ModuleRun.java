@@ -554,6 +554,9 @@ final class ModuleRun<S extends Record, T> {
 
   private Outcome await(Step until, Diagnostic timeoutReason, T before) {
     long start = System.nanoTime();
+    if (until instanceof Step.Reconnect reconnect && staysLockedOut(reconnect, start)) {
+      return withElapsed(onHost.failed(timeoutReason, before, List.of()), start);
+    }
     CallSteps steps = CallSteps.withoutMarkers(call.withEnvironment(List.of(until)));
     StepResults results = session.send(lookahead.batch(call, steps, Batch.Group.NONE, true));
     if (!results.succeeded()) {
@@ -566,6 +569,21 @@ final class ModuleRun<S extends Record, T> {
       case Reading.Unreadable<T>(String why) -> Outcome.unreadable(why, false);
       case Reading.Observed<T>(T after) -> withElapsed(act(after, results.own()), start);
     };
+  }
+
+  /** Waits for a login beside the open connection, which the undo of a safe apply may need. */
+  private boolean staysLockedOut(Step.Reconnect wait, long start) {
+    long deadline = start + wait.delay().plus(wait.timeout()).toNanos();
+    while (context.mode().isSafe()
+        && session.equals(host.session())
+        && host.login().newLogin().isLost(context.sessions(), session, call.instance().play())) {
+      if (System.nanoTime() > deadline || context.interruption().isRequested()) {
+        return true;
+      }
+      // Each rejected login counts towards a penalty of sshd.
+      context.sessions().pause(Duration.ofSeconds(7));
+    }
+    return false;
   }
 
   /** Adds the whole seconds of a wait to its result. */

@@ -11,8 +11,10 @@ import java.util.Optional;
  * @param diff whether changes of files include their lines
  * @param verbosity how often {@code -v} is given
  * @param repair empty unless an apply is limited to drift
+ * @param isSafe whether the run is a safe apply
  */
-public record TaskMode(boolean check, boolean diff, int verbosity, Optional<DriftRepair> repair) {
+public record TaskMode(
+    boolean check, boolean diff, int verbosity, Optional<DriftRepair> repair, boolean isSafe) {
 
   /** Returns whether a task is only checked: the playbook may ask for that in an apply. */
   public boolean checks(TaskInstance instance) {
