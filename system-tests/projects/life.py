@@ -19,7 +19,7 @@ from equal_hosts import FETCH_LISTS, PREPARE, SMALL  # type: ignore
 from observe import SETTLING, Host, Snapshot
 from removals import removals
 from traces import Look
-from unplanned import Audit
+from unplanned import Audit, with_named_commands
 from verdicts import ACCEPTED, Faults
 from workplace import Run, Workplace
 
@@ -288,7 +288,7 @@ class Life:
         if run is plan or any(event.get("undone") for event in events):
             return plan, run, []
         after = Look(self.host, before.time)
-        return plan, run, list(Audit(plan.report["tasks"], events, after).unplanned(after.changes_since(before, removed)))
+        return plan, run, list(Audit(with_named_commands(plan.report["tasks"], plan.output), events, after).unplanned(after.changes_since(before, removed)))
 
     def _beside_twin(self, label: str, protected: Callable[[], T]) -> tuple[Run, T]:
         with ThreadPoolExecutor() as pool:

@@ -64,6 +64,11 @@ def paths_of(result: Result) -> set[str]:
     return {posixpath.normpath(posixpath.join(top, each)) for each in below}
 
 
+def with_named_commands(plan: list[Result], shown: str) -> list[Result]:
+    """A command with `changed_when: false` counts as skipped, so it is unknown only if a warning names it."""
+    return [result | {"status": "unknown"} if result["status"] == "skipped" and f"({result['at']})" in shown else result for result in plan]
+
+
 def tasks_of(plan: list[Result], events: list[Result]) -> list[Task]:
     has_unknown_include = any(result["status"] == "unknown" and _module(result).startswith("include") for result in plan)
     tasks: list[Task] = []
