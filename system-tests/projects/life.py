@@ -332,6 +332,9 @@ class Life:
         return verdicts.differences(expected, found, self.project.varies)
 
     def _unsettled(self, run: Run) -> Faults:
+        if self.peer.is_ansible and not self.has_ansible:
+            # Only Ansible's host shows which tasks are never in sync.
+            return iter(())
         return (("sync", f"{run.label} is not in sync: {task}") for task in sorted(run.unsettled) if task not in self._never_in_sync)
 
     @functools.cached_property
