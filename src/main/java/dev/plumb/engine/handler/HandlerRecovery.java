@@ -55,7 +55,16 @@ final class HandlerRecovery {
    */
   void restoreNotifications(HandlerHost host, boolean isComplete) {
     MarkerUsers users = MarkerUsers.of(instances, handlers, host, preparer);
-    users.active().forEach(as -> restoreAll(as, host, isComplete));
+    for (RunAs as : users.active()) {
+      try {
+        restoreAll(as, host, isComplete);
+      } catch (UnreachableException e) {
+        // An earlier task may still create the user. Otherwise the user's own task reports this.
+        if (!e.isOnlyForUser()) {
+          throw e;
+        }
+      }
+    }
     for (RunAs as : users.possible()) {
       // A play without facts may be for a host that is not there yet.
       if (host.session().roundTrips() > 0 || instances.getFirst().play().gatherFacts()) {

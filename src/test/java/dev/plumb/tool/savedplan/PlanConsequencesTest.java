@@ -1,6 +1,7 @@
 package dev.plumb.tool.savedplan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -295,6 +296,22 @@ class PlanConsequencesTest {
     assertThat(project.output())
         .contains("The check now fails", "the task \"gate\" on a")
         .doesNotContain("new plan");
+  }
+
+  @Test
+  void plansANotifyingTaskOfAUserThatDoesNotExistYet() throws IOException {
+    assumeTrue("root".equals(System.getProperty("user.name")), "Only root can become any user.");
+    int status =
+        project.planPlay(
+            """
+            - hosts: a
+              tasks:
+                - user: {name: plumb-not-yet}
+                - meta: flush_handlers
+                - {copy: {dest: DIR/out, content: x}, become: true, become_user: plumb-not-yet, notify: later}
+              handlers: [{name: later, debug: {msg: x}}]
+            """);
+    assertThat(status).as(project.output()).isEqualTo(2);
   }
 
   @Test
