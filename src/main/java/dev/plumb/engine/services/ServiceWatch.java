@@ -17,7 +17,6 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -166,10 +165,7 @@ public final class ServiceWatch {
                     step instanceof Step.Run(Command command)
                         ? ServiceOrder.of(command.words(), true).stream()
                         : Stream.<ServiceOrder>empty())
-            .filter(
-                order ->
-                    order.words().contains("reload")
-                        && Collections.disjoint(order.words(), Set.of("systemctl", "service")))
+            .filter(ServiceOrder::reloadsWithoutSystemd)
             .anyMatch(
                 order ->
                     before(session).stream()

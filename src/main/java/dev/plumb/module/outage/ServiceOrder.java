@@ -90,6 +90,11 @@ public record ServiceOrder(Kind kind, boolean starts, Set<String> words, boolean
     return Optional.empty();
   }
 
+  /** Returns whether it reloads with the service's own program, of which systemd sees nothing. */
+  public boolean reloadsWithoutSystemd() {
+    return words.contains("reload") && Collections.disjoint(words, Set.of("systemctl", "service"));
+  }
+
   public boolean names(ServiceStatus service) {
     return kind == service.kind() && !Collections.disjoint(words, service.names());
   }
