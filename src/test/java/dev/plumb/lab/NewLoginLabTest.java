@@ -77,6 +77,20 @@ class NewLoginLabTest {
   }
 
   @Test
+  @Tag("long")
+  void waitsForARateLimitBeforeItBlamesTheSettingsOfSshd() {
+    String tasks =
+        """
+        - command: iptables -A INPUT -p tcp --syn -m recent --set
+        - command: iptables -A INPUT -p tcp --syn -m recent --update --seconds 15 --hitcount 2 -j REJECT
+        - wait_for_connection:
+        - copy: {dest: /etc/ssh/sshd_config.d/limited.conf, content: "MaxSessions 11\\n"}
+        """;
+
+    LabHosts.apply(folder, HOST, tasks).endedWith(0);
+  }
+
+  @Test
   void keepsTheLastConnectionInSpiteOfAReset() {
     String tasks =
         "- command: iptables -A INPUT -p tcp --syn -j REJECT\n- meta: reset_connection\n- ping:";

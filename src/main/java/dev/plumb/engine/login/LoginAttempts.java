@@ -1,6 +1,7 @@
 package dev.plumb.engine.login;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.RunAs;
@@ -101,6 +102,22 @@ final class LoginAttempts {
       }
       sessions.pause(Duration.ofSeconds(pause));
     }
+  }
+
+  /**
+   * As {@link #first(List)}. Those attempts keep a rate limit shut, so a last one follows a pause.
+   */
+  Optional<PossibleLogin> first(List<PossibleLogin> logins, HostSession open, RunAs root) {
+    Optional<PossibleLogin> working = first(logins);
+    int quiet =
+        working.isEmpty() && hasFailure(LoginRejection::isOfNetwork) && !sessions.isInterrupted()
+            ? NewLogin.quietSeconds(open, root)
+            : 0;
+    if (quiet == 0) {
+      return working;
+    }
+    sessions.pause(Duration.ofSeconds(quiet + 1L));
+    return once(logins);
   }
 
   /** Returns the first login that works at the first attempt. */

@@ -362,7 +362,8 @@ public final class LoginGuard {
       return Optional.empty();
     }
     SshdSettings sshd = sshd(saved, keyOwners);
-    Optional<PossibleLogin> working = attempts.first(candidates(saved, declared, sshd));
+    Optional<PossibleLogin> working =
+        attempts.first(candidates(saved, declared, sshd), saved.session(), saved.root());
     if (working.isPresent() || lacksOnlyNewPassword(saved, attempts)) {
       newLogin.settle(working);
     }
@@ -507,7 +508,10 @@ public final class LoginGuard {
   private boolean logsIn(HostSessions sessions, Backup saved) {
     Optional<PossibleLogin> working =
         new LoginAttempts(sessions)
-            .first(Stream.concat(newLogin.working().stream(), Stream.of(saved.login())).toList());
+            .first(
+                Stream.concat(newLogin.working().stream(), Stream.of(saved.login())).toList(),
+                saved.session(),
+                saved.root());
     working.ifPresent(_ -> newLogin.settle(working));
     return working.isPresent();
   }

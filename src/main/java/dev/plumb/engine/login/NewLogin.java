@@ -140,7 +140,7 @@ public final class NewLogin {
       return WORKS;
     }
     boolean wasBlocked = attempts.hasFailure(LoginRejection::isOfNetwork);
-    Optional<List<String>> open = obstacles(session);
+    Optional<List<String>> open = obstacles(session, as);
     List<String> obstacles = open.orElse(List.of());
     if (obstacles.contains("closing") || (open.isEmpty() && mayShutDown)) {
       return new Result.Unknown("The host is shutting down.");
@@ -152,7 +152,7 @@ public final class NewLogin {
             .toList();
     logins.addAll(0, moved);
     // Each attempt would count against a rate limit again.
-    int quiet = Math.min(numbers(obstacles, "quiet ").reduce(0, Math::max), MAX_QUIET_SECONDS);
+    int quiet = quietSeconds(obstacles);
     int pause = quiet > 0 && moved.isEmpty() ? quiet + 1 : 1;
     boolean hasWaited = quiet == 0 || moved.isEmpty();
     while (!attempts.areRejected(logins) && !attempts.hasFailure(LoginRejection::isOfClient)) {
@@ -184,8 +184,17 @@ public final class NewLogin {
         : new Result.Unreachable(attempts.failures());
   }
 
+  /** Returns for how many seconds a limit of the host counts new connections; 0 without one. */
+  static int quietSeconds(HostSession session, RunAs as) {
+    return quietSeconds(obstacles(session, as).orElse(List.of()));
+  }
+
+  private static int quietSeconds(List<String> obstacles) {
+    return Math.min(numbers(obstacles, "quiet ").reduce(0, Math::max), MAX_QUIET_SECONDS);
+  }
+
   /** Returns the lines of login-obstacles.sh, unless the session is lost. */
-  private Optional<List<String>> obstacles(HostSession session) {
+  private static Optional<List<String>> obstacles(HostSession session, RunAs as) {
     try {
       return session.queryNow(Cause.LOGIN_GUARD, as, Probe.output(OBSTACLES.command().unshared()))
               instanceof Reading.Observed<String>(String text)
