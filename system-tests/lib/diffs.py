@@ -114,7 +114,7 @@ def have_same_lines(ansible: FileDiff, plumb: FileDiff) -> bool:
     for masked, plain in ((first, second), (second, first)):
         # The longest first: a line that is masked as a whole fits any other.
         for line in sorted(filter(HIDDEN.search, masked), key=len, reverse=True):
-            pattern = re.compile(".*".join(map(re.escape, HIDDEN.split(line))), re.S)
+            pattern = re.compile(".*".join(map(re.escape, HIDDEN.split(line))), re.DOTALL)
             partner = next(filter(pattern.fullmatch, plain), None)
             if partner is not None:
                 masked.remove(line)

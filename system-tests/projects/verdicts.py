@@ -68,7 +68,7 @@ def other_lines(ansible: Run, plumb: Run, varies: list[str], applied: Run | None
         made = diffs.of_ansible(anonymous(applied.output))
         theirs = [diff for diff in theirs if any(diff.task == other.task and diffs.have_same_lines(diff, other) for other in made)]
     for each in diffs.compare(theirs, diffs.of_plumb(anonymous(plumb.jsonl))):
-        if not (each.plumb and is_noise(f"content {each.plumb.path[1:]}: ", varies)):
+        if not (each.plumb and each.plumb.path and is_noise(f"content {each.plumb.path[1:]}: ", varies)):
             yield "lines", str(each)
 
 

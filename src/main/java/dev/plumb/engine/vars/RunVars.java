@@ -96,7 +96,7 @@ public final class RunVars {
   private final Map<Place, Value.Entries> roleDefaults = new ConcurrentHashMap<>();
 
   private final Map<Place, Value.Entries> roleVars = new ConcurrentHashMap<>();
-  private final Map<Play, Integer> playNumbers = new IdentityHashMap<>();
+  private final IdentityHashMap<Play, Integer> playNumbers = new IdentityHashMap<>();
   private final RoleNames roleNames = new RoleNames();
 
   /** The variables of plays whose files have changed. */
