@@ -79,7 +79,8 @@ public final class FileTextLoader {
     Set<String> trees = new HashSet<>();
     for (Change change : changes) {
       List<Supplier<ShownFile>> own = new ArrayList<>();
-      if (change.file().orElse(null) instanceof FileText file) {
+      if (change.file().isPresent()) {
+        FileText file = change.file().get();
         add(own, () -> ofOwnFile(change, file));
         if (file.before().isEmpty() && !hasDigests(change)) {
           request(file.path());
