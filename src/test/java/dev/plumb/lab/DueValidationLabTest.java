@@ -162,8 +162,10 @@ class DueValidationLabTest {
         "- copy: {dest: /etc/logrotate.d/due, content: \"/srv/due.log {\\n daily\\n}\\n\"}\n";
     String edit = "- lineinfile: {path: /etc/logrotate.conf, line: '# due'}\n";
     String broken =
-        "- apt: {name: logrotate, update_cache: true}\n"
-            + "- shell: cd /etc && cp logrotate.d/apt logrotate.d/due-twice\n";
+        """
+        - apt: {name: logrotate, update_cache: true}
+        - shell: cd /etc && cp logrotate.d/apt logrotate.d/due-twice
+        """;
     String purge = "rm -f /etc/logrotate.d/due*; apt-get purge -y logrotate";
     try {
       assertThat(apply(0, broken + edit + file)).contains("had this error already");

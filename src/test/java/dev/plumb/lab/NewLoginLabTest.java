@@ -19,15 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NewLoginLabTest {
 
   private static final String HOST = "node1";
-  private static final String RULES =
-      """
-      *filter
-      :INPUT ACCEPT [0:0]
-      -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT
-      -A INPUT -p tcp --dport %d -j ACCEPT
-      -A INPUT -p tcp --syn -j REJECT --reject-with tcp-reset
-      COMMIT
-      """;
   private static final String FIREWALL =
       """
       - hosts: node1
@@ -53,7 +44,17 @@ class NewLoginLabTest {
   }
 
   private LabHosts.Ran firewall(int port, String... options) throws IOException {
-    Files.writeString(folder.resolve("rules"), RULES.formatted(port));
+    Files.writeString(
+        folder.resolve("rules"),
+        """
+      *filter
+      :INPUT ACCEPT [0:0]
+      -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT
+      -A INPUT -p tcp --dport %d -j ACCEPT
+      -A INPUT -p tcp --syn -j REJECT --reject-with tcp-reset
+      COMMIT
+      """
+            .formatted(port));
     Path site = Files.writeString(folder.resolve("site.yml"), FIREWALL);
     return LabHosts.plumb(
         Stream.concat(Stream.of("apply", site.toString()), Stream.of(options))

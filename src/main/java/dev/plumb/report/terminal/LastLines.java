@@ -59,7 +59,8 @@ final class LastLines {
   private static List<String> undone(SortedMap<HostName, List<String>> undone) {
     List<String> lines = new ArrayList<>();
     Map<Boolean, List<HostName>> byCompleteness =
-        undone.keySet().stream().collect(Collectors.groupingBy(host -> undone.get(host).isEmpty()));
+        undone.keySet().stream()
+            .collect(Collectors.groupingBy(host -> undone.getOrDefault(host, List.of()).isEmpty()));
     Optional.ofNullable(byCompleteness.get(true))
         .ifPresent(hosts -> lines.add(subject(hosts) + " undone."));
     Optional.ofNullable(byCompleteness.get(false))
