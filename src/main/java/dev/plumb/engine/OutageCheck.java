@@ -199,7 +199,6 @@ public final class OutageCheck {
   public boolean isHarmful(HostRun host) {
     return harmful.contains(host.name())
         || context.validations().hasAvertedOutage(host.name())
-        || context.services().hasFailedReload(host.name())
         || isLeftStopped(host);
   }
 

@@ -164,6 +164,38 @@ class HealthLabTest {
     assertThat(output(HOST, "ps -C nginx -o args")).contains("is shutting down");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'events {} typo;', docker exec shop nginx -c /data/nginx.conf -s reload, true",
+    "'events { worker_connections 9; }', docker exec shop lacking -s reload, false",
+    "'events { worker_connections 9; }', docker exec -it shop nginx -s reload, false",
+    "'events { worker_connections 9; }', docker exec shop nginx -s reload, false"
+  })
+  void undoesAFailedReloadOfAContainerOnlyIfItsFilesAreWrong(
+      String text, String reload, boolean isWrong) {
+    output(
+        HOST,
+        """
+        echo 'events {}' >/srv/health/nginx.conf
+        docker run -d --name shop --network none -v /srv/health:/data $(for each in /usr /lib /lib64 /etc/passwd /etc/group; do echo -v $each:$each:ro; done) \\
+          --tmpfs /run --stop-timeout 0 health /usr/sbin/nginx -c /data/nginx.conf -g 'daemon off;'
+        timeout 60 sh -c 'until docker top shop | grep worker; do sleep 1; done'
+        """);
+
+    String out =
+        safely(
+            3,
+            "- command: 'true'\n" + write("/srv/health/nginx.conf", text) + "- command: " + reload);
+
+    assertThat(output(HOST, "cat /srv/health/nginx.conf"))
+        .as(out)
+        .isEqualTo(isWrong ? "events {}" : text);
+    assertThat(out.contains("nginx -t: unknown directive \"typo\"")).as(out).isEqualTo(isWrong);
+    assertThat(out.contains("container shop on node0 went down, and runs again."))
+        .as(out)
+        .isEqualTo(isWrong);
+  }
+
   @Test
   void blamesThePackageThatHasBroughtAService() {
     output(HOST, "apt-get -qqy purge 'apache2*'; systemctl restart nginx");

@@ -76,27 +76,6 @@ class SafeApplyLabTest {
     assertThat(output(HOST, "systemctl is-active till-app")).isEqualTo("active");
   }
 
-  @ParameterizedTest
-  @CsvSource({"till, good", "other, bad"})
-  void undoesTheFilesThatARunningServiceRefusesToReload(String service, String mode)
-      throws IOException {
-    Files.writeString(
-        project.resolve("site.yml"),
-        """
-        - hosts: %s
-          handlers:
-            - {name: restart, command: 'false %s reload'}
-          tasks:
-            - command: 'true'
-            - {copy: {dest: /run/till/mode, content: bad}, notify: restart}
-        """
-            .formatted(HOST, service));
-
-    plumb("apply site.yml --safe").endedWith(3);
-
-    assertThat(output(HOST, "cat /run/till/mode")).isEqualTo(mode);
-  }
-
   @Test
   void keepsAWorkingNewServiceAfterAFailedTask() {
     String tasks = NEW_UNIT.formatted("till-app", "ExecStart=/bin/sleep 1d") + "- fail: {}";

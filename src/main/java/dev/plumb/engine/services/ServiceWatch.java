@@ -40,7 +40,6 @@ public final class ServiceWatch {
   /** The machines on which a task with {@code no_log} keeps what plumb cannot mask in a log. */
   private final Set<Object> withHiddenContent = ConcurrentHashMap.newKeySet();
 
-  private final Set<HostName> withFailedReload = ConcurrentHashMap.newKeySet();
   private final DeadServices dead = new DeadServices(this);
   private volatile boolean isStarted;
   private volatile Keeper keeper = (_, _, listing) -> listing;
@@ -147,38 +146,7 @@ public final class ServiceWatch {
       byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(machine);
       effects.forEach(effect -> machine.add(effect, session));
     }
-    if (!results.succeeded() && !results.isLost() && reloadsWithoutSystemd(batch, session)) {
-      withFailedReload.add(host);
-    }
     return results;
-  }
-
-  /**
-   * Returns whether a handler's command reloads a service that was up, such as {@code nginx -s
-   * reload}.
-   */
-  private boolean reloadsWithoutSystemd(Batch batch, HostSession session) {
-    return batch.call().instance().isHandler()
-        && batch.steps().own().stream()
-            .flatMap(
-                step ->
-                    step instanceof Step.Run(Command command)
-                        ? ServiceOrder.of(command.words(), true).stream()
-                        : Stream.<ServiceOrder>empty())
-            .filter(ServiceOrder::reloadsWithoutSystemd)
-            .anyMatch(
-                order ->
-                    before(session).stream()
-                        .flatMap(list -> list.services().values().stream())
-                        .anyMatch(service -> service.isUp() && order.names(service)));
-  }
-
-  /**
-   * Returns whether a service has refused its new files before it got a signal. No list shows that,
-   * but its next start would fail.
-   */
-  public boolean hasFailedReload(HostName host) {
-    return withFailedReload.contains(host);
   }
 
   /** A host that has kept its first list prints that. */

@@ -22,6 +22,10 @@ public final class ServiceCommands {
   public static final String USER_OPTION = "--user";
 
   private static final Map<String, String> OF_USERS = Map.of("PLUMB_USERS", "yes");
+
+  /** Names the containers whose daemon must test its files. */
+  private static final String TESTED = "PLUMB_TESTED";
+
   private static final int LOG_LINES = 12;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -56,6 +60,7 @@ public final class ServiceCommands {
    */
   public static Command compare(ServiceList first, List<ServiceOrder> orders) {
     List<String> containers = new ArrayList<>();
+    List<String> reloaded = new ArrayList<>();
     List<String> units = new ArrayList<>();
     for (ServiceStatus service : first.services().values()) {
       // A unit without a process can fail to reload too.
@@ -63,19 +68,32 @@ public final class ServiceCommands {
           || (service.state() == ServiceStatus.State.ACTIVE
               && orders.stream().anyMatch(order -> order.starts() && order.names(service)))) {
         (service.kind() == Kind.UNIT ? units : containers).add(service.name());
+        if (service.kind() == Kind.CONTAINER
+            && orders.stream().anyMatch(order -> order.reloads() && order.names(service))) {
+          reloaded.add(service.name());
+        }
       }
     }
     units.addAll(0, List.of(Long.toString(first.time()), String.join("\n", containers)));
     return COMPARE
         .command(units.toArray(String[]::new))
-        .withEnvironment(first.isOfUsers() ? OF_USERS : Map.of())
+        .withEnvironment(first.isOfUsers() ? OF_USERS : testing(reloaded))
         .withTimeout(TIMEOUT)
         .unshared();
+  }
+
+  private static Map<String, String> testing(List<String> containers) {
+    return containers.isEmpty() ? Map.of() : Map.of(TESTED, String.join(" ", containers));
   }
 
   /** Returns the command that prints the end of what a service has logged since a list. */
   public static Command log(ServiceStatus service, ServiceList since) {
     return LOG.command(kind(service), service.name(), service.user(), Long.toString(since.time()))
+        .withEnvironment(
+            testing(
+                service.kind() == Kind.CONTAINER && !service.rejection().isEmpty()
+                    ? List.of(service.name())
+                    : List.of()))
         .withTimeout(TIMEOUT);
   }
 

@@ -90,9 +90,8 @@ public record ServiceOrder(Kind kind, boolean starts, Set<String> words, boolean
     return Optional.empty();
   }
 
-  /** Returns whether it reloads with the service's own program, of which systemd sees nothing. */
-  public boolean reloadsWithoutSystemd() {
-    return words.contains("reload") && Collections.disjoint(words, Set.of("systemctl", "service"));
+  boolean reloads() {
+    return starts && words.contains("reload");
   }
 
   public boolean names(ServiceStatus service) {

@@ -5,7 +5,7 @@
 complaints() {
   read -r program <"/proc/$2/comm" || return
   case $1:$program in
-    *:nginx) nginx_complaints "$@" ;;
+    *:nginx) nginx_test "$@" | grep . || nginx_complaints "$@" ;;
     *:postgres | *:postmaster)
       # Each line is a LOG. "Contains errors" also follows a correct setting that needs a restart.
       own_log "$@" | grep -aF "[$(inner_pid "$2")]" | awk '/received SIGHUP/ { all = bad = ""; next } { all = all $0 "\n" }
@@ -25,6 +25,14 @@ own_log() {
   [ -f "$file" ] || file=$(sed -n 's/^stderr //p' "/proc/$2/cwd/current_logfiles")
   case $file in /*) ;; *) file=/proc/$2/cwd/$file ;; esac
   if [ -f "$file" ]; then tail -c 262144 "$file"; else journalctl --quiet --boot --output=cat --lines=100 "_PID=$2"; fi
+}
+# "nginx -s reload" reads the files itself, and sends no signal if they are wrong. No validator has seen those of a container.
+nginx_test() {
+  case " $PLUMB_TESTED " in *" ${1#/} "*) ;; *) return ;; esac
+  # The title of the master has its program, and the options that select its files.
+  # shellcheck disable=SC2046 # one word on each line
+  ask_docker exec -- "${1#/}" $(tr '\0 ' '\n' <"/proc/$2/cmdline" | awk 'NR == 4 || last ~ /^-[cp]$/ || /^-[cp]$/ { print } { last = $0 }') -qt 2>&1 |
+    sed -n 's/.*\[emerg\] \([0-9]*#[0-9]*: \)\{0,1\}/nginx -t: /p' | uniq
 }
 # A reload replaces all workers. So it has failed if the master has logged an emergency since they were started.
 nginx_complaints() {

@@ -10,6 +10,7 @@ if [ "$1" = unit ]; then
   complaints "$unit" "${main#*=}" 2>/dev/null | uniq | tail -n 4
 else
   log=$(ask_docker logs --tail LOG_LINES --since "$4" -- "$2" 2>&1) && printf '%s\n' "$log"
+  [ -z "$PLUMB_TESTED" ] || { main=$(ask_docker inspect --type container --format '{{.State.Pid}}' -- "$2") && complaints "/$2" "$main" | grep '^nginx -t: '; } 2>/dev/null
   # shellcheck disable=SC2016 # variables of the template
   ask_docker inspect --type container --format '{{with .State.Health}}{{if .FailingStreak}}{{$last := ""}}{{range .Log}}{{$last = printf "The health check has ended with status %v. %s" .ExitCode .Output}}{{end}}{{$last}}{{end}}{{end}}' -- "$2" 2>/dev/null | head -n LOG_LINES
 fi
