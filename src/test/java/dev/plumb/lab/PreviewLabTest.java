@@ -52,6 +52,20 @@ class PreviewLabTest {
   }
 
   @Test
+  void warnsThatUpdatedListsMayHaveAnUpgrade() {
+    LabHosts.output(HOST, "apt-get install -qq plan-new");
+    String latest = "- apt: {name: plan-new, state: latest%s}";
+
+    assertThat(
+            LabHosts.check(directory, HOST, latest.formatted(", update_cache: true"))
+                .endedWith(0)
+                .out())
+        .contains("Upgrades not known");
+    assertThat(LabHosts.check(directory, HOST, latest.formatted("")).endedWith(0).out())
+        .doesNotContain("Upgrades not known");
+  }
+
+  @Test
   void showsNoVersionAfterAPendingPinOrSource() {
     String packages =
         """

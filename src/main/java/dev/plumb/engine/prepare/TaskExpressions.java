@@ -45,6 +45,12 @@ public record TaskExpressions(RunVars run, Templates templates) {
     return templates.holds(expression, scope(instance, host, local));
   }
 
+  /** As {@link #holds}, for a condition that a task waits for: a plan's clock stands still. */
+  public boolean holdsAtPresent(
+      Value expression, TaskInstance instance, HostVars host, Map<String, Value> local) {
+    return templates.holds(expression, scope(instance, host, local).atPresent());
+  }
+
   /** Returns whether a variable is set to true, also as a string of {@code -e}. */
   public boolean isTrue(String variable, TaskInstance instance, HostVars host) {
     HostScope scope = scope(instance, host, Map.of());

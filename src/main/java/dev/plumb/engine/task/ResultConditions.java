@@ -102,9 +102,20 @@ final class ResultConditions {
     return on.task().inherited().ignoreErrors().map(value -> on.holds(value, local)).orElse(false);
   }
 
-  boolean holds(Value condition, ModuleCall<?, ?> call, Outcome outcome) {
+  /** Evaluates a condition of {@code until}. */
+  boolean isReached(Value condition, ModuleCall<?, ?> call, Outcome outcome) {
+    return on.context()
+        .expressions()
+        .holdsAtPresent(condition, on.instance(), on.host().vars(), withResult(call, outcome));
+  }
+
+  private boolean holds(Value condition, ModuleCall<?, ?> call, Outcome outcome) {
+    return on.holds(condition, withResult(call, outcome));
+  }
+
+  private Map<String, Value> withResult(ModuleCall<?, ?> call, Outcome outcome) {
     Map<String, Value> local = new LinkedHashMap<>(call.loopVars());
     on.task().register().ifPresent(name -> local.put(name, outcome.registered()));
-    return on.holds(condition, local);
+    return local;
   }
 }

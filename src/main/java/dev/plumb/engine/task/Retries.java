@@ -106,7 +106,7 @@ public final class Retries {
     List<Value> until = on.task().retry().get().until();
     return until.isEmpty()
         ? outcome.failed()
-        : !until.stream().allMatch(condition -> conditions.holds(condition, call, outcome));
+        : !until.stream().allMatch(condition -> conditions.isReached(condition, call, outcome));
   }
 
   /** Returns the status by which an attempt notifies handlers. */

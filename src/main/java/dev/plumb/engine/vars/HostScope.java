@@ -120,6 +120,12 @@ public final class HostScope implements Scope {
     return this;
   }
 
+  /** Gives it the present time, also in the apply of a plan. */
+  public HostScope atPresent() {
+    varying = VaryingValues.FRESH;
+    return this;
+  }
+
   private VaryingValues varying(Optional<Supplier<String>> purpose) {
     return run.kept().isEmpty()
         ? VaryingValues.FRESH

@@ -182,4 +182,17 @@ class KeptValuesTest {
     assertThat(project.apply("--allow-unknown")).as(project.output()).isZero();
     assertThat(project.file("out")).exists();
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"now().timestamp()", "lookup('pipe', 'date +%s.%N') | float"})
+  void waitsForTheRealTime(String time) throws IOException {
+    project.plan(
+        """
+        - {command: date +%%s.%%N, register: start}
+        - {command: 'true', until: "%s > start.stdout | float + 0.5", retries: 3, delay: 1}
+        """
+            .formatted(time));
+
+    assertThat(project.apply("--allow-unknown")).as(project.output()).isZero();
+  }
 }
