@@ -92,8 +92,7 @@ final class LoginAttempts {
     this.sessions = sessions;
   }
 
-  /** Returns the first login that works. */
-  Optional<PossibleLogin> first(List<PossibleLogin> logins) {
+  private Optional<PossibleLogin> patiently(List<PossibleLogin> logins) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     for (int pause = 1; ; pause = Math.min(pause * 3, 9)) {
       Optional<PossibleLogin> working = once(logins);
@@ -105,10 +104,11 @@ final class LoginAttempts {
   }
 
   /**
-   * As {@link #first(List)}. Those attempts keep a rate limit shut, so a last one follows a pause.
+   * Returns the first login that works. Its own attempts keep a rate limit shut, so a last one
+   * follows a pause.
    */
   Optional<PossibleLogin> first(List<PossibleLogin> logins, HostSession open, RunAs root) {
-    Optional<PossibleLogin> working = first(logins);
+    Optional<PossibleLogin> working = patiently(logins);
     int quiet =
         working.isEmpty() && hasFailure(LoginRejection::isOfNetwork) && !sessions.isInterrupted()
             ? NewLogin.quietSeconds(open, root)

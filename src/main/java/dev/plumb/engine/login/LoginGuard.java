@@ -259,7 +259,11 @@ public final class LoginGuard {
         .filter(_ -> !hasOtherLogin)
         .map(saved -> declared(sessions, saved))
         .filter(next -> !next.equals(backup.orElseThrow().login()))
-        .flatMap(next -> new LoginAttempts(sessions).first(List.of(next)))
+        .flatMap(
+            next ->
+                new LoginAttempts(sessions)
+                    .first(
+                        List.of(next), backup.orElseThrow().session(), backup.orElseThrow().root()))
         .isPresent();
   }
 
@@ -354,7 +358,11 @@ public final class LoginGuard {
     Backup saved = backup.orElseThrow();
     PossibleLogin declared = declared(sessions, saved);
     // A reboot may have ended the old connection.
-    if (hasOtherLogin && firewall.isPresent() && attempts.first(List.of(declared)).isPresent()) {
+    if (hasOtherLogin
+        && firewall.isPresent()
+        && attempts
+            .first(List.of(declared), currentSession.orElseThrow(), saved.root())
+            .isPresent()) {
       endTrials(currentSession.orElseThrow());
       return Optional.empty();
     }

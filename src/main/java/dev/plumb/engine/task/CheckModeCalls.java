@@ -66,7 +66,11 @@ final class CheckModeCalls {
   /** Returns the outcome that the plan has for a resolved item. */
   Outcome reported(Outcome checked) {
     boolean changes = checked.status() == Status.CHANGED && !Housekeeping.isAll(checked.changes());
-    if (changes || (checked.status() == Status.UNKNOWN && isCommand())) {
+    // A command without a guard always runs.
+    if (isReached()
+        && (changes
+            || (checked.status() == Status.UNKNOWN
+                && task.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)))) {
       task.context().gate().guard().changesOnlyInApply();
     }
     if (changes) {
@@ -82,9 +86,7 @@ final class CheckModeCalls {
         .because(ResultCause.Kind.CHECK_MODE);
   }
 
-  /** A command without a guard always runs. */
-  private boolean isCommand() {
-    return task.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
-        && task.host().unknowns().whyUncertain(task.instance()).isEmpty();
+  private boolean isReached() {
+    return task.host().unknowns().whyUncertain(task.instance()).isEmpty();
   }
 }
