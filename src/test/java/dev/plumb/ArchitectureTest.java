@@ -73,7 +73,7 @@ class ArchitectureTest {
       List.of(
           row("diagnostic", "Problems as values: severity, summary, detail, place"),
           row("language.dialect", "The named differences of Ansible content", "diagnostic"),
-          row("shell", "The simple commands of a command line; not published"),
+          row("shell", "The simple commands of a command line, and quoting; not published"),
           row("effect", "What a change restarts, removes or permits; not published"),
           row("openssl", "The system's OpenSSL, for large data"),
           row(
@@ -92,6 +92,7 @@ class ArchitectureTest {
           row(
               "transport.shell",
               "A request as one shell script, its reply parsed",
+              "shell",
               "remote",
               "value"),
           row("state", "Probes and readings: inspecting a host", "remote", "diagnostic"),
@@ -292,6 +293,7 @@ class ArchitectureTest {
           row(
               "engine.event",
               "What happened in a run, as records",
+              "shell",
               "effect",
               "value",
               "diagnostic"),
@@ -652,6 +654,7 @@ class ArchitectureTest {
           row(
               "transport..",
               "Connections and long-lived shells, over SSH or locally",
+              "shell",
               "remote..",
               "openssl",
               "value",
@@ -682,6 +685,7 @@ class ArchitectureTest {
           row(
               "tool.savedplan",
               "Saved plans: their file, their key, and the comparison with a run",
+              "shell",
               "module.internal",
               "process",
               "report",
@@ -711,7 +715,7 @@ class ArchitectureTest {
           row(
               "tool.history",
               "Past runs, recorded below the working directory",
-              "transport.shell",
+              "shell",
               "engine.hook",
               "engine.prepare",
               "module",

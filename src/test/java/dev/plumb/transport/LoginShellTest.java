@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.remote.BecomeOptions;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.transport.shell.BecomeCommand;
 import dev.plumb.transport.shell.ShellLoop;
-import dev.plumb.transport.shell.ShellQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -88,9 +88,7 @@ final class ClusterProgress<S extends Record, T> {
         (host, why) -> {
           if (!changes.containsKey(host)) {
             outcomes.put(
-                host,
-                Outcome.unknown("known after apply: " + why.summary())
-                    .because(ResultCause.Kind.BLOCKED));
+                host, Outcome.unknownUntilApply(why.summary()).because(ResultCause.Kind.BLOCKED));
           }
         });
     return outcomes;

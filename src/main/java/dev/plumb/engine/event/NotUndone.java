@@ -1,5 +1,6 @@
 package dev.plumb.engine.event;
 
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,8 +17,6 @@ public record NotUndone(HostName host, String reason, String run) {
   public static String command(List<NotUndone> hosts) {
     String names = hosts.stream().map(each -> each.host().value()).collect(Collectors.joining(","));
     return "plumb undo %s --partial --limit %s"
-        .formatted(
-            hosts.getFirst().run(),
-            names.matches("[\\w.,-]+") ? names : "'" + names.replace("'", "'\\''") + "'");
+        .formatted(hosts.getFirst().run(), ShellQuote.word(names));
   }
 }

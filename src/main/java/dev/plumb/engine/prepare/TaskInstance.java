@@ -117,6 +117,14 @@ public final class TaskInstance {
   }
 
   public static List<TaskInstance> of(Play play, List<Task> tasks) {
+    return numbered(play, tasks, false);
+  }
+
+  public static List<TaskInstance> ofHandlers(Play play, List<Task> handlers) {
+    return numbered(play, handlers, true);
+  }
+
+  private static List<TaskInstance> numbered(Play play, List<Task> tasks, boolean areHandlers) {
     return IntStream.range(0, tasks.size())
         .mapToObj(
             i ->
@@ -126,23 +134,7 @@ public final class TaskInstance {
                     0,
                     new AtomicInteger(),
                     Map.of(),
-                    false,
-                    null,
-                    Position.of(i)))
-        .toList();
-  }
-
-  public static List<TaskInstance> ofHandlers(Play play, List<Task> handlers) {
-    return IntStream.range(0, handlers.size())
-        .mapToObj(
-            i ->
-                new TaskInstance(
-                    play,
-                    handlers.get(i),
-                    0,
-                    new AtomicInteger(),
-                    Map.of(),
-                    true,
+                    areHandlers,
                     null,
                     Position.of(i)))
         .toList();

@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 final class ValidationReport {
 
   private static final int MAX_LINES = 20;
-  private static final String HIDDEN = "(hidden by no_log)";
 
   /** A result, with the title that {@code no_log} may hide. */
   private record Entry(String title, ValidationResult result) {}
@@ -33,7 +32,9 @@ final class ValidationReport {
   synchronized void add(
       HostName host, String title, boolean hidden, ValidationResult.Kind kind, String reason) {
     entries.add(
-        new Entry(title, new ValidationResult(host, hidden ? HIDDEN : title, kind, reason)));
+        new Entry(
+            title,
+            new ValidationResult(host, hidden ? EventPublisher.HIDDEN : title, kind, reason)));
   }
 
   /** Adds the result of a verdict. */
@@ -72,7 +73,7 @@ final class ValidationReport {
               Diagnostic.warning(
                   ValidationResult.OMISSION,
                   source.task().task().location().place().withoutText(),
-                  (source.hidden() ? HIDDEN : verdict.title()) + ": " + reason));
+                  (source.hidden() ? EventPublisher.HIDDEN : verdict.title()) + ": " + reason));
     }
   }
 
@@ -122,7 +123,7 @@ final class ValidationReport {
         Diagnostic.error(
             ValidationResult.FAILURE,
             (verdict.source().hidden()
-                    ? HIDDEN
+                    ? EventPublisher.HIDDEN
                     : "%s rejects the %s files; %s"
                         .formatted(verdict.title(), files, details(verdict, context)))
                 + end));
@@ -132,7 +133,9 @@ final class ValidationReport {
     boolean isOpen =
         verdict.result() == ValidationResult.Kind.NOT_VALIDATED
             || verdict.result() == ValidationResult.Kind.EXISTING_ERROR;
-    return !isOpen ? "" : verdict.source().hidden() ? HIDDEN : details(verdict, context);
+    return !isOpen
+        ? ""
+        : verdict.source().hidden() ? EventPublisher.HIDDEN : details(verdict, context);
   }
 
   private static String details(ValidatorVerdict verdict, TaskContext context) {

@@ -9,7 +9,7 @@ import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.ProjectDirectory;
 import dev.plumb.report.RecordedEvents;
-import dev.plumb.transport.shell.ShellQuote;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.io.IOException;

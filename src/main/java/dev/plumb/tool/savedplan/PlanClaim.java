@@ -71,11 +71,10 @@ record PlanClaim(String plan, PlanRunner runner, Supplier<LiveInventory> invento
     if (status == ExitStatus.DONE) {
       return;
     }
-    if (!claimed.isEmpty()) {
-      run(true, List.copyOf(claimed), new TreeSet<>(), new TreeSet<>());
-    }
-    if (status != ExitStatus.REFUSED) {
-      boolean _ = file().toFile().delete();
+    if (status == ExitStatus.REFUSED) {
+      releaseHosts(List.copyOf(claimed));
+    } else {
+      release(List.copyOf(claimed));
     }
     throw new RefusedException(
         // Another run claimed the plan in the same moment.
@@ -86,10 +85,14 @@ record PlanClaim(String plan, PlanRunner runner, Supplier<LiveInventory> invento
 
   /** Makes the plan unused again, because its apply has changed nothing. */
   void release(List<HostName> hosts) {
+    releaseHosts(hosts);
+    boolean _ = file().toFile().delete();
+  }
+
+  private void releaseHosts(List<HostName> hosts) {
     if (!hosts.isEmpty()) {
       run(true, hosts, new TreeSet<>(), new TreeSet<>());
     }
-    boolean _ = file().toFile().delete();
   }
 
   static RefusedException alreadyUsed() {

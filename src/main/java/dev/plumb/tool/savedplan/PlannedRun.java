@@ -11,6 +11,7 @@ import dev.plumb.process.RefusedException;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.JsonLinesReport;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -128,13 +129,8 @@ public record PlannedRun(
   }
 
   private static String command(PlanUse.Save use, Permission permission) {
-    String file = use.file().toString();
-    return ("plumb apply --plan "
-            + (file.matches("[\\w./@+=:,][\\w./@+=:,-]*")
-                ? file
-                : "'" + file.replace("'", "'\\''") + "'")
-            + " "
-            + permission.option())
+    return "plumb apply --plan %s %s"
+        .formatted(ShellQuote.word(use.file().toString()), permission.option())
         .strip();
   }
 

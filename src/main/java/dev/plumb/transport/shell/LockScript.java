@@ -2,6 +2,7 @@ package dev.plumb.transport.shell;
 
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.HostName;
 
 /**

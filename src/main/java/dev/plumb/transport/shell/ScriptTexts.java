@@ -1,5 +1,6 @@
 package dev.plumb.transport.shell;
 
+import dev.plumb.shell.ShellQuote;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,6 +1,7 @@
 package dev.plumb.transport.shell;
 
 import dev.plumb.remote.Step;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.plumb.transport.shell;
 
 import dev.plumb.remote.Command;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.Bytes;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -4,6 +4,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.Sha256;

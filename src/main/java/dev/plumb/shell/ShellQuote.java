@@ -1,4 +1,4 @@
-package dev.plumb.transport.shell;
+package dev.plumb.shell;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -9,12 +9,12 @@ public final class ShellQuote {
   private ShellQuote() {}
 
   /** Quotes one word, unless no shell gives any of its characters a meaning. */
-  static String word(String word) {
+  public static String word(String word) {
     return isPlain(word) ? word : quoted(word);
   }
 
   /** Quotes a program's name, so that it is not read as a keyword, alias or assignment. */
-  static String program(String word) {
+  public static String program(String word) {
     return word.startsWith("/") ? word(word) : quoted(word);
   }
 
