@@ -339,7 +339,10 @@ public final class EngineRun {
     return found;
   }
 
-  /** Lets the check of an undo pass a group that only a change would fill. */
+  /**
+   * Lets a stage of another run pass a group that only a change would fill, and have none of its
+   * hosts.
+   */
   public EngineRun acceptingUnknownNames() {
     targets.acceptUnknownNames();
     return this;

@@ -62,6 +62,7 @@ public final class PlayTargets {
   private final Diagnostics unknownHosts = new Diagnostics();
 
   private boolean refusesUnknownNames;
+  private boolean acceptsNoHosts;
 
   /** From then on, a host with invalid variables is unreachable; before, it stops the run. */
   private boolean hasBegun;
@@ -144,13 +145,14 @@ public final class PlayTargets {
     }
     problems.throwIfErrors();
     if (hosts.all().isEmpty() && !targets.isEmpty()) {
-      options
-          .limit()
-          .ifPresent(
-              limit -> {
-                throw new BadInputException(
-                    "No hosts matched", "The limit \"" + limit + "\" matches no host of any play.");
-              });
+      if (options.limit().isPresent()) {
+        if (acceptsNoHosts) {
+          return targets;
+        }
+        throw new BadInputException(
+            "No hosts matched",
+            "The limit \"" + options.limit().get() + "\" matches no host of any play.");
+      }
       // A run that does nothing because of an unknown name is a typing mistake.
       problems.addAll(unknownNames(warnings));
       problems.throwIfErrors();
@@ -158,9 +160,10 @@ public final class PlayTargets {
     return targets;
   }
 
-  /** Overrides host_pattern_mismatch. */
+  /** Overrides host_pattern_mismatch, and accepts a limit that leaves no host. */
   void acceptUnknownNames() {
     refusesUnknownNames = false;
+    acceptsNoHosts = true;
   }
 
   private static List<Diagnostic> unknownNames(List<Diagnostic> unmatched) {

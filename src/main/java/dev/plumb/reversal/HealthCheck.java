@@ -1,5 +1,6 @@
 package dev.plumb.reversal;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.EngineRun;
@@ -118,7 +119,7 @@ final class HealthCheck {
       return Set.of();
     }
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    List<Answer> answers = ask(only);
+    List<Answer> answers = askAgain(only);
     for (int pause = 1;
         answers.stream().anyMatch(this::isRegression)
             && (pause == 1 || System.nanoTime() < deadline);
@@ -126,7 +127,7 @@ final class HealthCheck {
       context.sessions().pause(Duration.ofSeconds(pause));
       // A task may have failed for lack of the facts or results of other hosts.
       answers =
-          ask(Optional.empty()).stream()
+          askAgain(Optional.empty()).stream()
               .filter(
                   answer -> only.map(hosts -> hosts.contains(answer.result().host())).orElse(true))
               .toList();
@@ -192,6 +193,24 @@ final class HealthCheck {
                     .problem()
                     .map(why -> "\n" + why.summary() + ": " + why.detail())
                     .orElse("")));
+  }
+
+  /** After a change, a mistake in the playbook must not end the run before its undo. */
+  private List<Answer> askAgain(Optional<List<HostName>> only) {
+    try {
+      return ask(only);
+    } catch (BadInputException e) {
+      Diagnostic why =
+          e.diagnostics().stream().filter(Diagnostic::isError).findFirst().orElseThrow();
+      context
+          .events()
+          .warn(
+              Diagnostic.warning(
+                  "Health not checked",
+                  why.place().withoutText(),
+                  why.summary() + ": " + why.detail()));
+      return List.of();
+    }
   }
 
   private List<Answer> ask(Optional<List<HostName>> only) {

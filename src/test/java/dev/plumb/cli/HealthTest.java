@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The project's own questions before and after a change. */
 @Tag("slow")
@@ -108,6 +110,36 @@ class HealthTest {
     health("- no_such_module: {}\n");
     assertThat(apply("best", "--safe")).as(project::output).isEqualTo(5);
     assertThat(project.file("settings")).hasContent("better");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"web", "localhost"})
+  void protectsHostsThatItDoesNotAskAbout(String asked) {
+    project.write(
+        "health.yml",
+        "- {hosts: %s, gather_facts: false, tasks: [command: 'true']}".formatted(asked));
+    String hosts = project.write("hosts.ini", "[web]\nweb1\n[db]\ndb1\ndb2\n");
+    String site =
+        project.write(
+            "site.yml",
+            located(
+                """
+                - hosts: db
+                  serial: 1
+                  gather_facts: false
+                  tasks:
+                    - copy: {dest: "@${inventory_hostname}", content: "${version}"}
+                    - {fail: {msg: the real error}, when: version == 'bad'}
+                """));
+    String apply =
+        "apply %s --safe -c local --lock-timeout 600 -i %s -e version=".formatted(site, hosts);
+
+    assertThat(project.plumb((apply + "one --limit db1").split(" "))).as(project::output).isZero();
+    assertThat(project.plumb((apply + "two").split(" "))).as(project::output).isZero();
+    assertThat(project.file("db2")).hasContent("two");
+    assertThat(project.plumb((apply + "bad").split(" "))).as(project::output).isEqualTo(3);
+    assertThat(project.output()).contains("the real error", "db1 is undone");
+    assertThat(project.file("db1")).hasContent("two");
   }
 
   private int roll(String content) {
