@@ -133,6 +133,24 @@ class DiffsTest {
   }
 
   @Test
+  void showsWhatChangedFragmentsMakeOfAnAssembledFile() {
+    project.write("host/parts/10", "workers 2\n");
+    project.write("host/parts/20", "debug\n");
+    project.write("host/app.conf", "workers 2\ndebug\n");
+    String tasks =
+        """
+        - copy: {src: app.conf, dest: HOST/%1$s/10}
+        - file: {path: HOST/%1$s/20, state: absent}
+        - assemble: {src: HOST/%1$s, dest: HOST/app.conf}
+        """;
+    String lines = "app.conf \\(after\\)\n.*\n *-workers 2\n *-debug\n *\\+workers 8\n";
+
+    assertThat(check(tasks.formatted("parts"))).containsPattern(lines);
+    assertThat(check("- file: {path: HOST/new, state: directory}\n" + tasks.formatted("new")))
+        .containsPattern(lines);
+  }
+
+  @Test
   void showsThePreviewOfAFileThatACommandMayChange() {
     assertThat(
             check("- command: touch HOST/app.conf\n- copy: {src: app.conf, dest: HOST/app.conf}"))

@@ -3,15 +3,18 @@ package dev.plumb.engine.predict;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.PendingDirectories;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /** Answers one task's questions about earlier tasks, and records the tasks that it relies on. */
-public final class Assumptions implements Housekeeping.Earlier {
+public final class Assumptions implements Housekeeping.Earlier, PendingDirectories {
 
   private final PendingChanges pending;
   private final Footprint footprint;
@@ -72,6 +75,12 @@ public final class Assumptions implements Housekeeping.Earlier {
       pending.provider(file, false).ifPresent(dependencies::add);
     }
     return text;
+  }
+
+  @Override
+  public Optional<SortedMap<String, Bytes>> textsIn(
+      RemotePath directory, Map<String, Bytes> found) {
+    return pending.textsIn(directory, found);
   }
 
   @Override

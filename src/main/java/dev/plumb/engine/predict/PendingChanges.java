@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -789,6 +790,38 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   public synchronized Optional<Bytes> loadText(RemotePath path) {
     return Optional.ofNullable(texts.get(path))
         .flatMap(content -> text(path).or(() -> load(content)));
+  }
+
+  /**
+   * Returns the texts that earlier tasks leave in a directory, if they change it and all are known.
+   */
+  synchronized Optional<SortedMap<String, Bytes>> textsIn(
+      RemotePath directory, Map<String, Bytes> found) {
+    Map<String, Map<Aspect, TaskInstance>> changed = below(paths, directory.value());
+    if (changed.isEmpty()
+        || related(directory.value(), false).stream()
+            .anyMatch(
+                above ->
+                    removed.contains(above.getKey())
+                        || above.getValue().containsKey(Aspect.FILES_BELOW))) {
+      return Optional.empty();
+    }
+    SortedMap<String, Bytes> files = new TreeMap<>(found);
+    for (Map.Entry<String, Map<Aspect, TaskInstance>> each : changed.entrySet()) {
+      String name = each.getKey().substring(each.getKey().lastIndexOf('/') + 1);
+      if (directory.child(name).value().equals(each.getKey())
+          && !each.getValue().keySet().equals(Set.of(Aspect.PERMISSIONS))) {
+        Optional<Bytes> text = loadText(directory.child(name));
+        if (text.isPresent()) {
+          files.put(name, text.get());
+        } else if (removed.contains(each.getKey()) && !provided.containsKey(each.getKey())) {
+          files.remove(name);
+        } else {
+          return Optional.empty();
+        }
+      }
+    }
+    return Optional.of(files);
   }
 
   /** Returns content of up to 1 MiB, unless its file has changed since it was planned. */

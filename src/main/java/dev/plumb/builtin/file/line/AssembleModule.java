@@ -21,6 +21,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.PendingDirectories;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -201,8 +202,15 @@ public final class AssembleModule
 
   @Override
   public Found withPrerequisites(Spec spec, Found found, EarlierTasks earlier) {
+    Optional<SortedMap<String, Bytes>> later =
+        spec.src() instanceof FileSource.OnHost source
+                && earlier instanceof PendingDirectories pending
+            ? pending.textsIn(source.path(), found.fragments().orElseGet(TreeMap::new))
+            : Optional.empty();
     return new Found(
-        found.fragments(), found.at().withDirectory(spec.dest(), earlier), found.checksum());
+        later.or(found::fragments),
+        found.at().withDirectory(spec.dest(), earlier),
+        found.checksum());
   }
 
   @Override
