@@ -44,6 +44,14 @@ final class Absence {
         .or(
             () ->
                 gaps.reversed().stream()
+                    .filter(
+                        gap ->
+                            gap.kind() == Gap.Kind.PACKAGE
+                                && output.strip().endsWith(": not found"))
+                    .findFirst())
+        .or(
+            () ->
+                gaps.reversed().stream()
                     .filter(gap -> missesSomething() && mayBringAnything(gap))
                     .findFirst());
   }
