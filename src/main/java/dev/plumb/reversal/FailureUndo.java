@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,13 +95,21 @@ final class FailureUndo {
    */
   List<HostRun> select(List<HostRun> failed, Set<HostRun> byTask) {
     List<HostRun> selected = new ArrayList<>(harmful(failed));
-    for (HostRun host :
+    List<HostRun> open =
         undoable(failed)
             .filter(each -> judged.add(each.name()) && !selected.contains(each))
-            .toList()) {
-      Optional<String> reason = reasonToKeep(host, byTask.contains(host));
-      if (reason.isPresent()) {
-        keep(host, reason.get());
+            .toList();
+    Map<HostRun, String> reasons = new ConcurrentHashMap<>();
+    context
+        .executor()
+        .runUntilBlocked(
+            open,
+            host ->
+                reasonToKeep(host, byTask.contains(host)).ifPresent(why -> reasons.put(host, why)));
+    for (HostRun host : open) {
+      String reason = reasons.get(host);
+      if (reason != null) {
+        keep(host, reason);
       } else {
         selected.add(host);
       }
@@ -124,7 +133,26 @@ final class FailureUndo {
         .lasting()
         .first(host.name())
         .map(task -> "an undo cannot take back " + task)
-        .or(() -> outages.newService(host.name()).map(service -> "an undo would stop " + service));
+        .or(() -> outages.newService(host.name()).map(service -> "an undo would stop " + service))
+        .or(() -> unsaved(host).map(path -> "an undo cannot restore " + path));
+  }
+
+  /** Only the host's logs show what was too large to save. */
+  private Optional<String> unsaved(HostRun host) {
+    if (!context.undo().hasState(host.name())) {
+      return Optional.empty();
+    }
+    try {
+      return new HostLogs(host.session())
+              .read(context.undo().run(), context.undo().references(host.name()), false)
+              .values()
+              .stream()
+              .flatMap(log -> log.unsaved().stream())
+              .findFirst();
+    } catch (UnreachableException _) {
+      // The undo reports it.
+      return Optional.empty();
+    }
   }
 
   private void keep(HostRun host, String reason) {

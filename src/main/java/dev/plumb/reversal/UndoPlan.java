@@ -86,14 +86,7 @@ final class UndoPlan {
                   known.apply(host).stream(),
                   byUser.values().stream().flatMap(log -> log.others().stream()))
               .filter(other -> !found.contains(other.id()))
-              .forEach(
-                  other ->
-                      stays(host)
-                          .add(
-                              "the changes on %s as %s, whose log is missing or was not read"
-                                  .formatted(
-                                      other.host(),
-                                      other.user().isEmpty() ? RunAs.LOGIN : other.user())));
+              .forEach(other -> stays(host).add(describe(other, byName.containsKey(other.host()))));
           byUser.forEach(
               (as, log) ->
                   log.handlers()
@@ -106,6 +99,13 @@ final class UndoPlan {
                                               marker -> each.handlers().putIfAbsent(marker, as)))));
         });
     work.forEach(each -> HandlerMarkers.removeRepeated(each.handlers()));
+  }
+
+  private static String describe(UndoLog.Pointer log, boolean isSelected) {
+    return isSelected
+        ? "the changes on %s as %s, whose log is missing or was not read"
+            .formatted(log.host(), log.user().isEmpty() ? RunAs.LOGIN : log.user())
+        : "the changes on %s, which is not part of this undo".formatted(log.host());
   }
 
   private Set<String> stays(HostName host) {

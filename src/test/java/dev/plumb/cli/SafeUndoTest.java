@@ -2,6 +2,8 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -133,6 +135,71 @@ class SafeUndoTest {
     assertThat(apply(key + "- command: touch @encrypted\n- fail: {}", "--undo-on-failure"))
         .isEqualTo(3);
     assertThat(project.file("key")).as(project::output).exists();
+  }
+
+  private void writeTooManyFiles() {
+    IntStream.rangeClosed(0, 1000).forEach(number -> project.write("old/" + number, "data"));
+    project.write("old/kept/only", "copy");
+  }
+
+  @Test
+  void keepsARunThatHasRemovedMoreThanItCouldSave() {
+    writeTooManyFiles();
+
+    assertThat(apply(SETTINGS + "- file: {path: \"@old\", state: absent}\n" + FAILURE))
+        .isEqualTo(3);
+
+    assertThat(project.output()).contains("keeps changes, because an undo cannot restore");
+    assertThat(project.file("settings")).hasContent("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "archive: {path: \"@old\", dest: \"@new\"} | file: {path: \"@old\", state: absent} | new",
+        "archive: {path: \"@old\", dest: \"@new\"} | command: rm -r @old | new",
+        "copy: {src: \"@old/kept/\", dest: \"@new/\", remote_src: true} | file: {path: \"@old\", state: absent} | new/only"
+      })
+  void deletesNoCopyOfWhatItCannotRestore(String copying, String removing, String copy) {
+    writeTooManyFiles();
+
+    assertThat(
+            apply(
+                SETTINGS + "- %s\n- %s\n".formatted(copying, removing) + FAILURE,
+                "--undo-on-failure"))
+        .isEqualTo(3);
+
+    assertThat(project.file(copy)).as(project::output).exists();
+    assertThat(project.file("settings")).hasContent("old");
+  }
+
+  @Test
+  void restoresNoLinkToWhatItCannotRestore() throws IOException {
+    writeTooManyFiles();
+    Files.createSymbolicLink(project.file("current"), Path.of("old"));
+    String tasks =
+        """
+        - file: {path: "@current", src: settings, state: link}
+        - file: {path: "@old", state: absent}
+        """;
+
+    assertThat(apply(tasks + FAILURE, "--undo-on-failure")).isEqualTo(3);
+
+    assertThat(project.file("current")).as(project::output).hasContent("old");
+  }
+
+  @Test
+  void putsNoFormerFileBesideADelegatedChange() {
+    String balancer =
+        "- {name: switch, copy: {dest: \"@balancer\", content: new}, delegate_to: lb}\n";
+
+    assertThat(apply(SETTINGS + balancer + FAILURE, "-i", "web,lb", "--limit", "web"))
+        .as(project::output)
+        .isEqualTo(3);
+
+    assertThat(project.output()).contains("an undo cannot take back \"switch\" on lb");
+    assertThat(project.file("settings")).hasContent("new");
   }
 
   @Test

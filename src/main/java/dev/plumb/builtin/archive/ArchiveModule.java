@@ -16,6 +16,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.MakesOnlyCopy;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -76,7 +77,7 @@ public final class ArchiveModule
       Permissions access,
       WriteOptions write,
       FileLabels labels)
-      implements LabelledModule.Labelled, StatesEffects {
+      implements LabelledModule.Labelled, MakesOnlyCopy, StatesEffects {
 
     Spec {
       if (remove && !exclusionPatterns.isEmpty()) {

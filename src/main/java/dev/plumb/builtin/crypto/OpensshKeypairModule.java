@@ -19,7 +19,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
-import dev.plumb.module.internal.GeneratesKey;
+import dev.plumb.module.internal.MakesOnlyCopy;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -84,7 +84,7 @@ public final class OpensshKeypairModule
               example = "opensshbin")
           Optional<String> backend,
       @Canonical.Added @Canonical.Omitted Language language)
-      implements GeneratesKey, StatesEffects {
+      implements MakesOnlyCopy, StatesEffects {
 
     boolean setsPublicMode() {
       return access.mode().isPresent() && AnsibleRule.MODE_OF_PUBLIC_KEY.appliesTo(language);

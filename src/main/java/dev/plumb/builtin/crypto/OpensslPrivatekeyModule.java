@@ -23,7 +23,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
-import dev.plumb.module.internal.GeneratesKey;
+import dev.plumb.module.internal.MakesOnlyCopy;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -122,7 +122,7 @@ public final class OpensslPrivatekeyModule
       Permissions access,
       WriteOptions write,
       FileLabels labels)
-      implements LabelledModule.Labelled, GeneratesKey, StatesEffects {
+      implements LabelledModule.Labelled, MakesOnlyCopy, StatesEffects {
 
     Spec {
       if ((type == KeyType.ECC) != curve.isPresent()) {

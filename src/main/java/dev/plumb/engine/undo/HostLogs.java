@@ -146,6 +146,7 @@ public final class HostLogs {
                   .ifPresent(
                       text -> logs.put(each.as(), UndoLog.read(text, each.directory(), diff))));
     } while (!more.isEmpty());
+    OnlyCopies.keep(logs.values());
     return logs;
   }
 

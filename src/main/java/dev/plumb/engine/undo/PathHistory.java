@@ -121,6 +121,13 @@ final class PathHistory {
         .skip(1);
   }
 
+  /** Returns the paths that existed, and that the run has changed without a copy. */
+  List<String> unsaved() {
+    return lost.keySet().stream()
+        .filter(name -> !entries.containsKey(name) || entries.get(name).before().mode() != 0)
+        .toList();
+  }
+
   /** Adds the paths that differ from their first state, and describes those that cannot return. */
   void collect(Set<String> written, boolean diff, List<UndoLog.Item> items, Set<String> stays) {
     entries.forEach(

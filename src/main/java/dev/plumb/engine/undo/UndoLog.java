@@ -28,6 +28,7 @@ import java.util.TreeSet;
  * </pre>
  *
  * @param stays describes what cannot be taken back
+ * @param unsaved the paths among that whose former state is gone
  * @param handlers markers by host
  * @param stillDue the markers of handlers that such changes have notified
  * @param recordLines what an undo adds to the host's record
@@ -35,6 +36,7 @@ import java.util.TreeSet;
 public record UndoLog(
     List<Item> items,
     Set<String> stays,
+    List<String> unsaved,
     Map<String, Set<String>> handlers,
     Set<String> stillDue,
     String recordLines,
@@ -53,7 +55,10 @@ public record UndoLog(
   /** After {@link #WRITTEN}: the path has the output of a command that will not run again. */
   static final String ONLY_COPY = "only copy";
 
-  /** Likewise: the path may have a generated key, on which a change that stays may depend. */
+  /**
+   * Likewise: the path may have a generated key or a backup, on which a change that stays may
+   * depend.
+   */
   static final String NEW_KEY = "key";
 
   static final String BEFORE = "before";
@@ -99,6 +104,7 @@ public record UndoLog(
         new UndoLog(
             new ArrayList<>(),
             new LinkedHashSet<>(),
+            List.of(),
             new HashMap<>(),
             new HashSet<>(),
             "",
@@ -202,6 +208,7 @@ public record UndoLog(
       return new UndoLog(
           log.items,
           log.stays,
+          paths.unsaved(),
           log.handlers,
           log.stillDue,
           String.join("", recordLines.reversed()),

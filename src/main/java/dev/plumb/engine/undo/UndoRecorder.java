@@ -16,7 +16,7 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
-import dev.plumb.module.internal.GeneratesKey;
+import dev.plumb.module.internal.MakesOnlyCopy;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -348,6 +348,15 @@ public final class UndoRecorder {
       lasting.add(host, call, description);
       handlers.forEach(marker -> log.add(UndoLog.STILL_DUE, marker));
     }
+    if (scope.complete() && !isExcused) {
+      // The log of a delegate also has the changes of other hosts.
+      call.delegate()
+          .filter(other -> !other.equals(host))
+          .ifPresent(
+              other ->
+                  lasting.add(
+                      host, call, redaction.apply("\"%s\" on %s".formatted(task.name(), other))));
+    }
     if (scope.hasContainers() && scope.complete()) {
       // A new image may have migrated its data.
       lasting.add(
@@ -386,9 +395,13 @@ public final class UndoRecorder {
             .ifPresent(kind -> log.add(UndoLog.WRITTEN, "", kind, write.path().value()));
       }
     }
-    if (call.spec() instanceof GeneratesKey || (onlyWrites && applied.hasSecret(recorded))) {
+    if (call.spec() instanceof MakesOnlyCopy || (onlyWrites && applied.hasSecret(recorded))) {
       scope.paths().stream()
-          .filter(use -> use.access() == PathUse.Access.CREATES)
+          .filter(
+              use ->
+                  use.access() == PathUse.Access.CREATES
+                      || (use.access() == PathUse.Access.WRITES
+                          && call.spec() instanceof MakesOnlyCopy))
           .forEach(use -> log.add(UndoLog.WRITTEN, "", UndoLog.NEW_KEY, use.path().value()));
     }
     for (UndoScope.Transition change : scope.things()) {
