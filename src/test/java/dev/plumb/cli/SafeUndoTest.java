@@ -180,13 +180,14 @@ class SafeUndoTest {
     Files.createSymbolicLink(project.file("current"), Path.of("old"));
     String tasks =
         """
-        - file: {path: "@current", src: settings, state: link}
+        - copy: {dest: "@new/", src: settings}
+        - file: {path: "@current", src: new, state: link}
         - file: {path: "@old", state: absent}
         """;
 
     assertThat(apply(tasks + FAILURE, "--undo-on-failure")).isEqualTo(3);
 
-    assertThat(project.file("current")).as(project::output).hasContent("old");
+    assertThat(project.file("current/settings")).as(project::output).hasContent("old");
   }
 
   @Test

@@ -4,8 +4,11 @@ import dev.plumb.restore.FileState;
 import dev.plumb.restore.FormerFile;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -17,81 +20,96 @@ import java.util.stream.Stream;
  */
 final class OnlyCopies {
 
-  private OnlyCopies() {}
+  private final NavigableSet<String> unsaved;
+  private final List<FormerFile> files;
 
-  /** Moves these files, and the links that would lead nowhere, to what stays of a host's logs. */
-  static void keep(Collection<UndoLog> logs) {
-    NavigableSet<String> unsaved =
+  /** The paths that were no directory before the run. */
+  private final Set<String> created;
+
+  /** Why each path stays, with all below it. */
+  private final Map<String, String> kept = new HashMap<>();
+
+  private OnlyCopies(Collection<UndoLog> logs) {
+    unsaved =
         logs.stream()
             .flatMap(log -> log.unsaved().stream())
             .collect(Collectors.toCollection(TreeSet::new));
-    if (unsaved.isEmpty()) {
-      return;
-    }
-    for (UndoLog log : logs) {
-      Set<String> kept = new HashSet<>();
-      files(log).filter(OnlyCopies::hasContentOfHost).forEach(file -> kept.add(file.path()));
-      Set<String> above = kept.stream().flatMap(PathHistory::parents).collect(Collectors.toSet());
-      Set<String> directories =
-          files(log)
-              .filter(file -> !file.before().isDirectory() && above.contains(file.path()))
-              .map(FormerFile::path)
-              .collect(Collectors.toSet());
-      // A new directory stays whole: its links and empty directories belong to the copy.
-      files(log)
-          .map(FormerFile::path)
-          .filter(
-              path ->
-                  directories.contains(path)
-                      || PathHistory.parents(path).anyMatch(directories::contains))
-          .forEach(kept::add);
-      new TreeSet<>(kept)
-          .stream()
-              .filter(path -> PathHistory.parents(path).noneMatch(kept::contains))
-              .forEach(
-                  path ->
-                      log.stays()
-                          .add(path + ", which may have the only copy of what was not saved"));
-      files(log)
-          .filter(file -> ledTo(file, unsaved))
-          .forEach(
-              link -> {
-                kept.add(link.path());
-                log.stays().add(link.path() + ", whose former target was not saved");
-              });
-      log.items()
-          .removeIf(
-              item -> item.restoration() instanceof FormerFile file && kept.contains(file.path()));
+    files =
+        logs.stream()
+            .flatMap(log -> log.items().stream())
+            .map(UndoLog.Item::restoration)
+            .filter(FormerFile.class::isInstance)
+            .map(FormerFile.class::cast)
+            .toList();
+    created =
+        files.stream()
+            .filter(file -> !file.before().isDirectory())
+            .map(FormerFile::path)
+            .collect(Collectors.toSet());
+  }
+
+  /** Moves these files, and the links that would lead nowhere, to what stays of a host's logs. */
+  static void keep(Collection<UndoLog> logs) {
+    if (logs.stream().anyMatch(log -> !log.unsaved().isEmpty())) {
+      OnlyCopies copies = new OnlyCopies(logs);
+      copies.files.forEach(copies::judge);
+      logs.forEach(copies::moveToStays);
     }
   }
 
-  private static Stream<FormerFile> files(UndoLog log) {
-    return log.items().stream()
-        .map(UndoLog.Item::restoration)
-        .filter(FormerFile.class::isInstance)
-        .map(FormerFile.class::cast);
+  private void judge(FormerFile file) {
+    if (hasContentOfHost(file)) {
+      keep(file.path(), "which may have the only copy of what was not saved");
+    } else if (target(file, file.before()).filter(this::isUnsaved).isPresent()) {
+      keep(file.path(), "whose former target was not saved");
+      file.after()
+          .flatMap(after -> target(file, after))
+          .ifPresent(path -> keep(path, "to which " + file.path() + " leads"));
+    }
+  }
+
+  /** A new directory stays whole: its links and empty directories belong to the copy. */
+  private void keep(String path, String why) {
+    kept.putIfAbsent(
+        withParents(path).filter(created::contains).reduce(path, (_, higher) -> higher), why);
+  }
+
+  private void moveToStays(UndoLog log) {
+    log.items()
+        .removeIf(
+            item -> {
+              Optional<String> top =
+                  item.restoration() instanceof FormerFile file
+                      ? withParents(file.path()).filter(kept::containsKey).findFirst()
+                      : Optional.empty();
+              top.ifPresent(path -> log.stays().add(path + ", " + kept.get(path)));
+              return top.isPresent();
+            });
   }
 
   /** What the control machine has sent can be sent again. */
   private static boolean hasContentOfHost(FormerFile file) {
     return file.after()
         .filter(FileState::isFile)
+        .map(FileState::content)
         .filter(
-            after ->
-                !after.content().equals(file.before().content())
-                    && !file.written().contains(after.content()))
+            digest -> !digest.equals(file.before().content()) && !file.written().contains(digest))
         .isPresent();
   }
 
-  private static boolean ledTo(FormerFile link, NavigableSet<String> paths) {
-    if (!link.before().type().equals("link")) {
-      return false;
-    }
-    String target =
-        Path.of(link.path()).resolveSibling(link.before().content()).normalize().toString();
+  private static Optional<String> target(FormerFile link, FileState state) {
+    return state.type().equals("link")
+        ? Optional.of(Path.of(link.path()).resolveSibling(state.content()).normalize().toString())
+        : Optional.empty();
+  }
+
+  private boolean isUnsaved(String path) {
     // "0" is the character after the slash.
-    return paths.contains(target)
-        || !paths.subSet(target + "/", target + "0").isEmpty()
-        || PathHistory.parents(target).anyMatch(paths::contains);
+    return withParents(path).anyMatch(unsaved::contains)
+        || !unsaved.subSet(path + "/", path + "0").isEmpty();
+  }
+
+  private static Stream<String> withParents(String path) {
+    return Stream.concat(Stream.of(path), PathHistory.parents(path));
   }
 }
