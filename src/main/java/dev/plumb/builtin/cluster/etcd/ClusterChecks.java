@@ -118,18 +118,31 @@ final class ClusterChecks {
   static Optional<ClusterPlan<HostState>> activeAlarms(ClusterView view) {
     Set<String> alarms = new TreeSet<>();
     view.states().values().forEach(s -> s.status().ifPresent(a -> alarms.addAll(a.alarms())));
-    return alarms.isEmpty()
-        ? Optional.empty()
-        : Refusals.refused(
-            "etcd has an active alarm",
-            """
-            etcd reports: %s. Membership changes are unsafe until this is resolved. For NOSPACE, free disk space, \
-            compact and defragment, then disarm:
-                etcdctl alarm list
-                etcdctl defrag --cluster
-                etcdctl alarm disarm
-            For CORRUPT, find the member whose data differs, and wipe only that one.\
-            """
-                .formatted(String.join("; ", alarms)));
+    if (alarms.isEmpty()) {
+      return Optional.empty();
+    }
+    HostName host =
+        view.states().entrySet().stream()
+            .filter(one -> one.getValue().status().isPresent())
+            .map(Map.Entry::getKey)
+            .findFirst()
+            .orElseThrow();
+    EtcdSpec at = view.spec(host);
+    return Refusals.refused(
+        "etcd has an active alarm",
+        """
+        etcd reports: %s. Membership changes are unsafe until this is resolved. For NOSPACE, free disk space, \
+        compact and defragment, then disarm. As root on %s:
+            %s
+            %s
+            %s
+        For CORRUPT, find the member whose data differs, and wipe only that one.\
+        """
+            .formatted(
+                String.join("; ", alarms),
+                host,
+                Etcdctl.line(at, "alarm", "list"),
+                Etcdctl.line(at, "defrag", "--cluster"),
+                Etcdctl.line(at, "alarm", "disarm")));
   }
 }

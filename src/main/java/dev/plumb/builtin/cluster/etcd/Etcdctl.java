@@ -66,6 +66,11 @@ final class Etcdctl {
     return words;
   }
 
+  /** Returns a command line that root can run on the member's host. */
+  static String line(EtcdSpec at, String... what) {
+    return "ETCDCTL_API=3 etcdctl " + String.join(" ", words(at, what));
+  }
+
   /** Waits until the member answers with a quorum. */
   static Step.Await healthy(EtcdSpec at) {
     return await(at, "endpoint", "health");

@@ -757,6 +757,21 @@ class DecisionTableTest {
         name(2), (_, s) -> with(s, a -> answer(a, 10, List.of("memberID:1 alarm:NOSPACE"))));
 
     assertThat(planOf(states)).containsExactly("refused: etcd has an active alarm");
+    assertThat(new EtcdMemberModule().plan(hosts.specs, states).toString())
+        .contains(Etcdctl.line(Specs.spec(1, ""), "alarm", "disarm"));
+  }
+
+  @Test
+  void printsCommandsWithTheMembersCertificates() {
+    EtcdSpec spec =
+        Specs.read(
+            Specs.yaml(1).replace("client_urls: http", "client_urls: https")
+                + "trusted_ca_file: /tls/ca.crt\ncert_file: /tls/a.crt\nkey_file: /tls/a.key");
+
+    assertThat(Etcdctl.line(spec, "alarm", "list"))
+        .isEqualTo(
+            "ETCDCTL_API=3 etcdctl --endpoints=https://10.0.0.1:2379 --cacert=/tls/ca.crt"
+                + " --cert=/tls/a.crt --key=/tls/a.key alarm list");
   }
 
   @Test
