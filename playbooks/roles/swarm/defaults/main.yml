@@ -22,6 +22,8 @@ swarm_recover_from: ''
 # The overlay network of the notebook.
 swarm_network: plumb
 swarm_subnet: ${container_cidr}
+# The range from which a new swarm takes its ingress network, and each further network without a subnet. Empty: docker's 10.0.0.0/8.
+swarm_address_pool: ''
 
 # The hosts that may run the notebook; all if it is empty.
 swarm_jupyter_hosts: ${(groups.mesos_agent![])?has_content?then(jupyter_hosts![], [])}

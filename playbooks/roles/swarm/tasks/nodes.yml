@@ -4,6 +4,7 @@
     role: ${swarm_managers?seq_contains(inventory_hostname)?then("manager", "worker")}
     advertise_addr: ${swarm_address}
     listen_addr: ${swarm_address}:${cluster_fixed_ports.swarm}
+    default_addr_pool: ${swarm_address_pool?has_content?then([swarm_address_pool], [])}
     members: ${groups.docker}
     prune: ${swarm_prune}
     recover_from: ${swarm_recover_from?has_content?then(swarm_recover_from, omit)}

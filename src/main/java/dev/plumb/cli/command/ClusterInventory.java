@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,16 +23,22 @@ import picocli.CommandLine.ParseResult;
 record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
 
   private static final String NAME = "[A-Za-z][A-Za-z0-9-]*(\\.[A-Za-z0-9-]+)*";
+  private static final String ADDRESS = "((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?!$)|$)){4}";
 
   /**
    * A host of the cluster.
    *
    * @param target the address or name that plumb connects to
+   * @param address the address at which the other hosts reach it
    */
   record Host(String name, String target, InetAddress address) {}
 
   static void declare(CommandSpec spec) {
-    Flags.value(spec, "A,B,C", "The cluster's hosts: addresses, names or NAME=ADDRESS.", "--hosts");
+    Flags.value(
+        spec,
+        "A,B,C",
+        "The cluster's hosts: addresses, names or NAME=ADDRESS. PUBLIC+PRIVATE gives a host two addresses.",
+        "--hosts");
     Flags.value(spec, "USER", "User to log in as on these hosts.", "--user");
     Flags.value(spec, "NAME", "The cluster's stack: mesos (default) or swarm.", "--stack");
   }
@@ -59,8 +66,7 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
     Set<String> seen = new HashSet<>();
     for (String word : list.split(",", -1)) {
       Host host = host(word.strip(), hosts.size());
-      for (String key :
-          List.of(host.name().toLowerCase(Locale.ROOT), host.address().getHostAddress())) {
+      for (String key : keys(host)) {
         if (!seen.add(key)) {
           throw Flags.invalid("--hosts", "must name each host once, but has " + key + " twice");
         }
@@ -70,28 +76,42 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
     return hosts;
   }
 
+  private static Set<String> keys(Host host) {
+    Set<String> keys =
+        new LinkedHashSet<>(
+            List.of(host.name().toLowerCase(Locale.ROOT), host.address().getHostAddress()));
+    if (host.target().matches(ADDRESS)) {
+      keys.add(host.target());
+    }
+    return keys;
+  }
+
   private static Host host(String word, int index) {
     int equals = word.indexOf('=');
-    String target = word.substring(equals + 1);
-    boolean isAddress = target.matches("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?!$)|$)){4}");
+    String[] addresses = word.substring(equals + 1).split("[+]", 2);
+    String target = addresses[0];
+    String inner = addresses[addresses.length - 1];
+    boolean isAddress = target.matches(ADDRESS);
     String name = equals >= 0 ? word.substring(0, equals) : isAddress ? "node" + index : target;
-    if (!name.matches(NAME) || !(isAddress || target.matches(NAME))) {
+    if (!name.matches(NAME)
+        || !(isAddress || target.matches(NAME))
+        || (addresses.length == 2 && !inner.matches(ADDRESS))) {
       throw Flags.invalid(
           "--hosts",
-          "must be IPv4 addresses, host names or NAME=ADDRESS, separated by commas, but has \"%s\""
+          "must be IPv4 addresses, host names, NAME=ADDRESS or PUBLIC+PRIVATE, separated by commas, but has \"%s\""
               .formatted(word));
     }
     // The members of etcd and of a swarm know each other by address.
     return new Host(
         name,
         target,
-        resolve(target)
+        resolve(inner)
             .orElseThrow(
                 () ->
                     Flags.invalid(
                         "--hosts",
                         "has \"%s\", which has no IPv4 address that other hosts can reach. Write %s=ADDRESS"
-                            .formatted(target, name))));
+                            .formatted(inner, name))));
   }
 
   private static Optional<InetAddress> resolve(String target) {
@@ -114,6 +134,9 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
     byte[] token = new byte[8];
     new SecureRandom().nextBytes(token);
     String text = settings().replace("@TOKEN@", "etcd-" + HexFormat.of().formatHex(token));
+    // A host's network is wider than its address shows, so the pool is in another private block.
+    boolean usesTen = hosts.stream().anyMatch(host -> host.address().getAddress()[0] == 10);
+    text = text.replace("@POOL@", usesTen ? "172.28.0.0/16" : "10.200.0.0/16");
     if (user.isPresent() || !hosts.isEmpty()) {
       text =
           text.replace(
@@ -181,7 +204,7 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
       text.append(
           "    %s:\n      ansible_host: %s\n"
               .formatted(scalar(host.name()), scalar(host.target())));
-      if (host.target().matches(NAME)) {
+      if (!host.target().equals(host.address().getHostAddress())) {
         text.append("      cluster_address: %s\n".formatted(host.address().getHostAddress()));
       }
     }

@@ -119,6 +119,24 @@ class InitCommandTest {
   }
 
   @Test
+  void takesAPublicAndAPrivateAddress() {
+    String hosts = "203.0.113.7+10.0.0.1,b=alias-of-ssh+10.0.0.2,c.invalid+10.0.0.3";
+
+    assertThat(plumb("init", "--cluster", folder.toString(), "--hosts", hosts, "--stack", "swarm"))
+        .as(output())
+        .isZero();
+
+    assertThat(output()).contains("1. plumb up -C");
+    assertThat(folder.resolve("inventory/hosts.yml"))
+        .content()
+        .contains(
+            "    node0:\n      ansible_host: 203.0.113.7\n      cluster_address: 10.0.0.1\n",
+            "    b:\n      ansible_host: alias-of-ssh\n      cluster_address: 10.0.0.2\n",
+            "    c.invalid:\n      ansible_host: c.invalid\n      cluster_address: 10.0.0.3\n",
+            "swarm_address_pool: 172.28.0.0/16\n");
+  }
+
+  @Test
   void namesWhatMesosAndPublicAddressesStillNeed() throws IOException {
     assertThat(plumb("init", "--cluster", folder.toString(), "--hosts", "10.0.0.1,203.0.113.7"))
         .isZero();
@@ -141,6 +159,12 @@ class InitCommandTest {
         "a=10.0.0.1,A=10.0.0.2",
         "10.0.0.1,b=10.0.0.1",
         "me@10.0.0.1",
+        "203.0.113.7+",
+        "203.0.113.7+inner",
+        "203.0.113.7+127.0.0.1",
+        "203.0.113.7+10.0.0.1+10.0.0.2",
+        "203.0.113.7+10.0.0.1,203.0.113.7+10.0.0.2",
+        "203.0.113.7+10.0.0.1,203.0.113.8+10.0.0.1",
         "localhost"
       })
   void rejectsHostsThatCannotFormACluster(String hosts) {

@@ -8,7 +8,7 @@
     # etcd, docker 20.10, Calico and Mesos, on Debian 12. Another stack needs a teardown first.
     stack: mesos
 @swarm
-    # docker's own swarm, on Debian 12 or 13. Another stack needs a teardown first.
+    # docker's own swarm, on Debian 12 or 13, or Ubuntu 24.04 or 26.04. Another stack needs a teardown first.
     stack: swarm
 @mesos
 
@@ -55,6 +55,8 @@
 
     # The range of its overlay network.
     container_cidr: 192.0.2.0/24
+    # The range of its other networks. Read only when it is founded.
+    swarm_address_pool: @POOL@
     # Default: the first three hosts.
     # swarm_managers: [node0, node1, node2]
     # A node that was drained by hand is activated again.
