@@ -39,6 +39,19 @@
       changed_when: true
       register: backup_packed
 
+    # fetch keeps the mode of a file that exists. The two modules read a relative path differently.
+    - name: make the backup private
+      file:
+        path: ${backup_file}
+        state: touch
+        mode: '0600'
+        access_time: preserve
+        modification_time: preserve
+      delegate_to: localhost
+      become: false
+      vars: {ansible_become: false}
+      when: backup_packed.changed && backup_file?starts_with("/")
+
     - name: fetch the backup
       fetch:
         src: ${backup_dir}/latest.gpg
