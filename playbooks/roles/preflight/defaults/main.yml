@@ -3,6 +3,10 @@
 
 # Whether to refuse hosts with a packet filter that drops what no rule accepts.
 preflight_packet_filter: true
+# Whether to test the ports between the hosts, and to compare the ranges of containers with the hosts' networks.
+preflight_network: true
+# Whether to test apt's sources, the registries of images, and what the creation of images needs.
+preflight_sources: true
 # Maximum difference between the clocks of the hosts, in seconds.
 preflight_clocks_within: 10
 
@@ -10,9 +14,10 @@ preflight_address: ${cluster_own_address}
 preflight_public_address: <#if !cluster_allow_public??>warn<#elseif bool(cluster_allow_public)>allow<#else>refuse</#if>
 preflight_npm_url: ${http_proxy_registry?remove_ending("/")}/configurable-http-proxy
 preflight_pip_url: https://pypi.org/simple/jupyter/
+preflight_debian_url: http://deb.debian.org/debian/dists/stable/InRelease
 preflight_alternative: >-
   ${preflight_swarm?then("To try another system, add it to preflight_systems.",
-  "Or set stack: swarm, which works with the current docker of Debian 12 and 13 on any architecture; see docs/cluster.md.")}
+  "Or set \"stack: swarm\" in the inventory. That one edit selects docker's swarm, for Debian 12 and 13 and Ubuntu 24.04 and 26.04 on any architecture.")}
 
 # The groups of this host that the stack uses.
 preflight_groups: ${group_names?filter(group -> !preflight_swarm || group == "docker" || group == "proxy")}

@@ -1,3 +1,8 @@
+- import_role: {name: images, tasks_from: defaults}
+- import_role: {name: swarm, tasks_from: defaults}
+- import_role: {name: calico, tasks_from: defaults}
+- import_role: {name: http_proxy, tasks_from: defaults}
+
 # Reports all problems of all hosts together. Checks download URLs only on hosts that do not have the file yet, so that an
 # unreachable URL is found before anything is stopped.
 - name: check that the hosts are ready
@@ -18,3 +23,13 @@
     public_address: ${preflight_public_address}
     alternative: ${preflight_alternative}
     warnings: ${preflight_warnings}
+    groups: ${bool(preflight_network)?then(preflight_members, [])}
+    serves: ${flatten(preflight_network_parts?map(part -> part.serves![]))}
+    without_router: ${(preflight_network_parts?filter(part -> part.without_router??)?first.without_router)!omit}
+    ranges: ${flatten(preflight_network_parts?map(part -> part.ranges![]))}
+    installs: ${flatten(preflight_source_parts?map(part -> part.installs![]))}
+    pulls: ${unique(flatten(preflight_source_parts?map(part -> part.pulls![])))}
+    creates: ${flatten(preflight_source_parts?map(part -> part.creates![]))}
+    fetches: ${flatten(preflight_source_parts?map(part -> part.fetch![]))}
+    docker_settings: ${to_json(docker_settings!{})}
+    cluster_files: [/etc/docker/plumb-swarm, /etc/systemd/system/docker.service.d/plumb.conf]

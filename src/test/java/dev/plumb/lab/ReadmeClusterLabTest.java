@@ -3,13 +3,18 @@ package dev.plumb.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,7 +47,7 @@ class ReadmeClusterLabTest {
 
   @Test
   void hasACleanCheckThatCostsNoMoreThanRecorded() {
-    plumb("up", "--lab", "-C").endedWith(0);
+    assertThat(plumb("up", "--lab", "-C").endedWith(0).out()).doesNotContain("Cluster at risk");
     // That check has filled the cache of questions.
     List<String> trace = plumb("up", "--lab", "-C", "-vv").endedWith(0).out().lines().toList();
 
@@ -50,6 +55,24 @@ class ReadmeClusterLabTest {
         () -> assertNear("round trips", count(trace, "] round trip"), ROUND_TRIPS),
         () -> assertThat(count(trace, "jupyter-token true")).as("openings of pages").isOne(),
         () -> assertThat(count(trace, "jupyter-token false")).as("other proxies").isEqualTo(2));
+  }
+
+  @Test
+  void keepsWhatTheManualFetchesPrivate(@TempDir Path home) throws IOException {
+    String commands =
+        Files.readAllLines(Path.of("docs/cluster-reference.md")).stream()
+            .filter(line -> line.matches("    .*plumb run node0 -m fetch .*"))
+            .collect(Collectors.joining(" && "))
+            .replace("~", home.toString());
+    String start =
+        "umask 022; plumb() { ./plumb \"$@\" -i '%s'; }; ".formatted(LabHosts.inventory());
+
+    LabHosts.run(new ProcessBuilder("sh", "-c", start + commands)).endedWith(0);
+
+    for (String name : List.of("cluster.gpg", "backup-password")) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(name))))
+          .isEqualTo("rw-------");
+    }
   }
 
   /** Last, because the other tests need a cluster that nothing has disturbed. */

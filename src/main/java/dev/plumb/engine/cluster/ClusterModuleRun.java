@@ -23,9 +23,11 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.module.internal.ConcurrentSteps;
+import dev.plumb.module.internal.ProbesFurther;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import java.util.Collection;
@@ -297,12 +299,41 @@ final class ClusterModuleRun<S extends Record, T> {
 
   private Next firstProbe() {
     Next next = probe(progress.participants());
+    while (next instanceof Next.Continue && module instanceof ProbesFurther<S, T> asking) {
+      Map<HostName, Probe<T>> probes = asking.furtherProbes(specs, progress.states());
+      if (probes.isEmpty()) {
+        break;
+      }
+      next = probeFurther(probes);
+    }
     if (next instanceof Next.Continue) {
       module
           .warnings(specs, progress.states())
           .forEach(warning -> context.events().publish(new Event.Warned(warning)));
     }
     return next;
+  }
+
+  private Next probeFurther(Map<HostName, Probe<T>> probes) {
+    Map<HostName, ProbeResult<T>> seen = new ConcurrentSkipListMap<>();
+    progress
+        .states()
+        .forEach((host, state) -> seen.put(host, new ProbeResult.Read<>(Reading.of(state))));
+    context
+        .executor()
+        .runUntilBlocked(
+            List.copyOf(probes.entrySet()),
+            one ->
+                seen.put(one.getKey(), probe(progress.participant(one.getKey()), one.getValue())));
+    return probe(List.of(), seen);
+  }
+
+  private ProbeResult<T> probe(ClusterProgress.Participant<S, T> member, Probe<T> further) {
+    try {
+      return new ProbeResult.Read<>(member.host().session().probeFurther(member.call(), further));
+    } catch (UnreachableException e) {
+      return new ProbeResult.Unreachable<>(e.reason());
+    }
   }
 
   private Optional<Diagnostic> rejection(List<HostChange> needed) {

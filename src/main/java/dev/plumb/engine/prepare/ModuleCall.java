@@ -50,7 +50,11 @@ public record ModuleCall<S extends Record, T>(
 
   /** Returns the probe with the task's environment. It must read the answers to its questions. */
   public Probe<T> probe() {
-    Probe<T> probe = weakProbe.get();
+    return withEnvironment(weakProbe.get());
+  }
+
+  /** Returns another probe of the module with the task's environment. */
+  public Probe<T> withEnvironment(Probe<T> probe) {
     return usesDefaults()
         ? probe
         : new Probe<>(probe.questions().stream().map(this::question).toList(), probe.reader());

@@ -19,6 +19,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -306,6 +307,29 @@ public final class HostSession {
       query(calls);
     }
     return take(call, 0).orElseThrow();
+  }
+
+  /** Sends a further probe of a call, unless it was sent ahead because the last run had it. */
+  public synchronized <T> Reading<T> probeFurther(ModuleCall<?, T> call, Probe<T> further) {
+    Probe<T> probe = call.withEnvironment(further);
+    List<Command> questions = probe.questions();
+    if (questions.isEmpty()) {
+      return probe.read(List.of());
+    }
+    RunAs as = call.runAs();
+    Optional<List<PrefetchedAnswers.Answer>> ahead = Optional.empty();
+    if (prefetched.isGuessable(call) && questions.stream().noneMatch(Command::isUnshared)) {
+      ahead = prefetched.take(as, questions);
+      prefetched.remember(as, questions);
+    }
+    Purpose purpose =
+        new Purpose(
+            remote.causeOfProbe(call),
+            Optional.of(call),
+            new IdentityHashMap<>(),
+            Map.of(as, Collections.nCopies(questions.size(), call)));
+    return probe.read(
+        ahead.map(HostSession::results).orElseGet(() -> sender.ask(purpose, as, questions)));
   }
 
   private void query(List<ModuleCall<?, ?>> calls) {

@@ -15,6 +15,8 @@ import java.util.Set;
  * @param missingKernelFeatures the requested features that the kernel lacks
  * @param freeMebibytes the free space of each directory in MiB
  * @param unreachable the URLs that do not answer, with the error
+ * @param missing the requested programs, images and files that it lacks, each after its kind
+ * @param hasClusterFile whether an earlier run has set it up
  */
 record ObservedHost(
     String hostname,
@@ -25,7 +27,41 @@ record ObservedHost(
     Set<String> missingKernelFeatures,
     Map<String, Long> freeMebibytes,
     Map<String, String> unreachable,
-    HostSystem system) {
+    HostSystem system,
+    HostNetwork network,
+    Set<String> missing,
+    boolean hasClusterFile,
+    Trials trials) {
+
+  ObservedHost with(Trials more) {
+    return new ObservedHost(
+        hostname,
+        clock,
+        addresses,
+        ports,
+        packages,
+        missingKernelFeatures,
+        freeMebibytes,
+        unreachable,
+        system,
+        network,
+        missing,
+        hasClusterFile,
+        more);
+  }
+
+  boolean has(String address) {
+    return addresses.contains(address);
+  }
+
+  boolean lacks(String kind, String name) {
+    return missing.contains(kind + " " + name);
+  }
+
+  /** Returns whether the host has been part of the cluster, even if its programs are stopped. */
+  boolean belongsToCluster(PreflightSpec spec) {
+    return hasClusterFile || runsAUnitOf(spec);
+  }
 
   /** Returns whether the host already runs its part of the cluster. */
   boolean runsAUnitOf(PreflightSpec spec) {

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.ProbesFurther;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
@@ -16,7 +17,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Checks that hosts are ready for their roles before anything is changed. */
-public final class PreflightModule implements BlockedByHosts<PreflightSpec, ObservedHost> {
+public final class PreflightModule
+    implements BlockedByHosts<PreflightSpec, ObservedHost>,
+        ProbesFurther<PreflightSpec, ObservedHost> {
 
   @Override
   public ModuleInfo<PreflightSpec> info() {
@@ -33,11 +36,20 @@ public final class PreflightModule implements BlockedByHosts<PreflightSpec, Obse
   }
 
   @Override
+  public Map<HostName, Probe<ObservedHost>> furtherProbes(
+      Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
+    return AccessChecks.probes(specs, found);
+  }
+
+  @Override
   public ClusterPlan<ObservedHost> plan(
       Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
     List<String> refusals = SystemChecks.of(specs, found).refusals().lines();
     List<String> all = new ArrayList<>(refusals);
     all.addAll(PreflightChecks.findProblems(specs, found));
+    // An earlier play may open a port or set up a mirror.
+    boolean fixable = all.isEmpty();
+    all.addAll(AccessChecks.of(specs, found).problems().lines());
     if (all.isEmpty()) {
       return new ClusterPlan.InSync<>();
     }
@@ -45,14 +57,15 @@ public final class PreflightModule implements BlockedByHosts<PreflightSpec, Obse
         Diagnostic.error(
             "Hosts are not ready", "Nothing was changed. Fix these problems first:" + list(all));
     return refusals.isEmpty()
-        ? new ClusterPlan.Blocked<>(reason, false)
+        ? new ClusterPlan.Blocked<>(reason, fixable)
         : new ClusterPlan.Refused<>(reason);
   }
 
   @Override
   public List<Diagnostic> warnings(
       Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
-    List<String> warnings = SystemChecks.of(specs, found).warnings().lines();
+    List<String> warnings = new ArrayList<>(SystemChecks.of(specs, found).warnings().lines());
+    warnings.addAll(AccessChecks.of(specs, found).warnings().lines());
     return warnings.isEmpty()
         ? List.of()
         : List.of(

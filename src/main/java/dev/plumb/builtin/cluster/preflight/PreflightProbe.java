@@ -1,11 +1,14 @@
 package dev.plumb.builtin.cluster.preflight;
 
+import dev.plumb.builtin.cluster.preflight.HostNetwork.Link;
 import dev.plumb.builtin.cluster.preflight.ObservedHost.PortHolder;
+import dev.plumb.builtin.cluster.preflight.PreflightSpec.Creation;
 import dev.plumb.builtin.cluster.preflight.PreflightSpec.Download;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.IpNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Probes everything with one script. */
 final class PreflightProbe {
@@ -35,18 +39,28 @@ final class PreflightProbe {
     if (spec.packetFilter()) {
       words.add("filters");
     }
-    for (Download file : spec.downloads()) {
-      words.addAll(
-          List.of(
-              "download",
-              file.url(),
-              file.dest().value(),
-              file.checksum().orElse(""),
-              file.holds().orElse("")));
+    spec.downloads().forEach(file -> words.addAll(words("download", file)));
+    spec.fetches().forEach(file -> words.addAll(words("fetch", file)));
+    spec.installs().forEach(name -> words.addAll(List.of("program", name)));
+    Stream.concat(spec.pulls().stream(), spec.creates().stream().map(Creation::image))
+        .distinct()
+        .forEach(name -> words.addAll(List.of("image", name)));
+    spec.clusterFiles().forEach(path -> words.addAll(List.of("mark", path.value())));
+    if (!spec.groups().isEmpty() || !spec.serves().isEmpty() || !spec.ranges().isEmpty()) {
+      words.add("network");
     }
     return Probe.of(
         SCRIPT.command(words.toArray(String[]::new)).withTimeout(TIMEOUT).concurrent(),
         PreflightProbe::read);
+  }
+
+  private static List<String> words(String keyword, Download file) {
+    return List.of(
+        keyword,
+        file.url(),
+        file.dest().value(),
+        file.checksum().orElse(""),
+        file.holds().orElse(""));
   }
 
   static Reading<ObservedHost> read(Exec.Exited ended) {
@@ -63,6 +77,10 @@ final class PreflightProbe {
     List<String> conflicts = new ArrayList<>();
     Map<String, String> sysctl = new TreeMap<>();
     List<String> filters = new ArrayList<>();
+    List<Link> links = new ArrayList<>();
+    Set<String> listening = new TreeSet<>();
+    List<IpNetwork> admitted = new ArrayList<>();
+    Set<String> missing = new TreeSet<>();
     for (String line : ended.out().lines().toList()) {
       String[] words = line.split(" ", 3);
       String word = words.length > 1 ? words[1] : "";
@@ -77,6 +95,10 @@ final class PreflightProbe {
         case "conflict" -> conflicts.add(word);
         case "sysctl" -> sysctl.put(word, rest);
         case "filter" -> filters.add(rest);
+        case "link" -> RangeChecks.parse(rest).ifPresent(at -> links.add(new Link(word, at)));
+        case "listens" -> listening.add(word);
+        case "admits" -> RangeChecks.parse(word).ifPresent(admitted::add);
+        case "missing" -> missing.add(word + " " + rest);
         default -> one.put(words[0], word);
       }
     }
@@ -98,7 +120,11 @@ final class PreflightProbe {
                     one.getOrDefault("architecture", ""),
                     conflicts,
                     sysctl,
-                    filters)))
+                    filters),
+                new HostNetwork(links, listening, admitted),
+                missing,
+                one.containsKey("marked"),
+                Trials.NONE))
         : Reading.unreadable("The host printed an invalid time: " + clock);
   }
 

@@ -104,7 +104,91 @@ record PreflightSpec(
             doc = "Strings that refuse the run with status 6. Empty strings are ignored.",
             example = "['The data directory cannot move.']")
         @Canonical.Added
-        List<String> refusals) {
+        List<String> refusals,
+    @Arg(
+            doc = "The groups of the host, to which serves and without_router refer.",
+            example = "[etcd, docker]")
+        @Canonical.Added
+        List<String> groups,
+    @Arg(
+            doc = "Ports of this host that others must reach. Nothing needs to listen on them.",
+            example = "[{port: 2380, clients: [etcd]}]")
+        @Canonical.Added
+        List<Service> serves,
+    @Arg(doc = "A group whose hosts this one must reach without a router.", example = "docker")
+        @Canonical.Added
+        Optional<String> withoutRouter,
+    @Arg(
+            doc =
+                "Ranges of containers. They must not overlap each other or contain the address of a host."
+                    + " An overlap with a network of a host is a warning.",
+            example = "[{name: container_cidr, cidr: 192.0.2.0/24}]")
+        @Canonical.Added
+        List<Range> ranges,
+    @Arg(
+            doc =
+                "Programs that the run installs with apt. If one is missing, apt's sources must answer.",
+            example = "[dockerd]")
+        @Canonical.Added
+        List<String> installs,
+    @Arg(
+            doc =
+                "Images that the run pulls. If one is missing, its registry or a mirror must have it.",
+            example = "['redis:7']")
+        @Canonical.Added
+        List<String> pulls,
+    @Arg(
+            doc =
+                "Settings that dockerd will get, as JSON. Their mirrors and proxies count for pulls, like those on the host.",
+            example = "'{\"registry-mirrors\": [\"https://mirror.example.org\"]}'")
+        @Canonical.Added
+        Optional<String> dockerSettings,
+    @Arg(
+            doc = "Images that the first host builds, imports or loads if no host has them.",
+            example = "[{image: 'base:latest', input: /srv/base.tar}]")
+        @Canonical.Added
+        List<Creation> creates,
+    @Arg(
+            doc = "Like downloads, but only a warning in a cluster that exists.",
+            example = "[{url: 'https://example.org/key', dest: /etc/key}]")
+        @Canonical.Added
+        List<Download> fetches,
+    @Arg(
+            doc =
+                "Paths that show that the cluster exists, as does a running unit of the argument ports. The problems"
+                    + " of serves, without_router, ranges, installs, pulls, creates and fetches are then warnings.",
+            example = "[/etc/docker/plumb-swarm]")
+        @Canonical.Added
+        List<RemotePath> clusterFiles) {
+
+  enum Protocol {
+    TCP,
+    UDP
+  }
+
+  /** A port that other hosts use. */
+  record Service(
+      @Arg(doc = "The port.", example = "2380") int port,
+      @Arg(doc = "Its protocol.", example = "udp", defaultValue = "tcp") Protocol protocol,
+      @Arg(doc = "The groups whose hosts must reach it.", example = "[etcd]") List<String> clients,
+      @Arg(doc = "Its address (default: the argument address).", example = "10.0.0.1")
+          Optional<String> address) {}
+
+  /** A range of addresses for containers. */
+  record Range(
+      @Arg(doc = "The setting that declares it.", example = "container_cidr") String name,
+      @Arg(doc = "The range.", example = "192.0.2.0/24") String cidr,
+      @Arg(
+              doc =
+                  "Whether a swarm takes its networks from it. Only its first /24 must then be apart from the"
+                      + " earlier ranges, and the address of a host in it is a warning.")
+          boolean swarmPool) {}
+
+  /** An image that one host creates. */
+  record Creation(
+      @Arg(doc = "The image.", example = "'base:latest'") String image,
+      @Arg(doc = "A path on the host, or a URL that the build reads.", example = "/srv/base.tar")
+          String input) {}
 
   enum PublicAddress {
     ALLOW,

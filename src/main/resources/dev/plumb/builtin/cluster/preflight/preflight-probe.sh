@@ -98,19 +98,35 @@ have() {
     [ -e "$1" ]
   fi
 }
-# Without curl the URL cannot be checked yet.
-answers() {
-  if command -v curl >/dev/null; then
-    curl -fsSIL --connect-timeout 10 --max-time 30 --url "$1" >/dev/null && return
-    # Some servers reject HEAD requests.
-    [ $? = 22 ] && curl -fsSL --connect-timeout 10 --max-time 30 -r 0-0 --url "$1" >/dev/null
+# include preflight-answers.sh
+network() {
+  echo "$addresses" | while read -r _ link _ address _; do echo "link $link $address"; done
+  ss -Hltun | while read -r protocol _ _ _ at _; do echo "listens $protocol/${at##*:}"; done
+  # The chain of the role cluster_ports.
+  for program in iptables-nft ip6tables-nft; do
+    "$program" -w -t mangle -S plumb-cluster 2>/dev/null | sed -n 's/^-A [^ ]* -s \([^ ]*\) .*-j RETURN$/admits \1/p'
+  done
+}
+# A request would start a dockerd that is stopped, so its images are unknown.
+lacks_image() {
+  if command -v dockerd >/dev/null || [ -e /var/lib/docker/image ]; then
+    [ "${dockerd:=$(systemctl is-active docker.service)}" = active ] || return
+    answer=$(curl -q -s --noproxy '*' --max-time 3 --unix-socket /run/docker.sock -w '\n%{http_code}' "http://localhost/images/$1/json" | tail -n 1)
+    [ "$answer" != 000 ] || dockerd=silent
+    [ "$answer" = 404 ]
   fi
 }
+dockerd=
 while [ $# -gt 0 ]; do
   case $1 in
     download)
       have "$3" "$4" "$5" || said=$(answers "$2" 2>&1) || echo "unreachable $2 $(echo "$said" | tr '\n' ' ')"
       shift 5 ;;
+    fetch) have "$3" "$4" "$5" || echo "missing file $2"; shift 5 ;;
+    program) command -v "$2" >/dev/null || echo "missing program $2"; shift 2 ;;
+    image) ! lacks_image "$2" || echo "missing image $2"; shift 2 ;;
+    mark) [ ! -e "$2" ] || echo 'marked yes'; shift 2 ;;
+    network) network; shift ;;
     port) port "$2"; shift 2 ;;
     package) package "$2"; shift 2 ;;
     conflict) conflict "$2"; shift 2 ;;

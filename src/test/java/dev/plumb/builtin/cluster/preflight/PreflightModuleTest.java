@@ -33,7 +33,7 @@ class PreflightModuleTest {
       ClusterHarness.of(new PreflightModule());
 
   private static ObservedHost good(int number) {
-    return new ObservedHost(
+    return Observed.host(
         "node" + number,
         1000 + number,
         Set.of("127.0.0.1", "10.0.0." + number),
@@ -47,7 +47,7 @@ class PreflightModuleTest {
 
   private static ObservedHost held(int number, PortHolder... holders) {
     ObservedHost is = good(number);
-    return new ObservedHost(
+    return Observed.host(
         is.hostname(),
         is.clock(),
         is.addresses(),
@@ -88,7 +88,7 @@ class PreflightModuleTest {
   @Test
   void reportsAllProblemsTogether() {
     ObservedHost bad =
-        new ObservedHost(
+        Observed.host(
             "node0",
             1100,
             Set.of("127.0.0.1", "10.9.9.9"),
@@ -136,7 +136,7 @@ class PreflightModuleTest {
   @Test
   void explainsHowToGetCgroupV1() {
     ObservedHost v2 =
-        new ObservedHost(
+        Observed.host(
             "node0",
             1000,
             Set.of("10.0.0.0"),
@@ -222,7 +222,7 @@ class PreflightModuleTest {
     assertThat(PreflightProbe.read(told))
         .isEqualTo(
             Reading.of(
-                new ObservedHost(
+                Observed.host(
                     "node0",
                     1732550000,
                     Set.of("127.0.0.1", "192.168.199.108", "fe80::1"),

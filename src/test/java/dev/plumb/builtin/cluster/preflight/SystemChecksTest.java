@@ -35,7 +35,7 @@ class SystemChecksTest {
 
   /** A host without package lists. */
   private static ObservedHost host(HostSystem system, PortHolder... holders) {
-    return new ObservedHost(
+    return Observed.host(
         "node0",
         1000,
         Set.of(),
