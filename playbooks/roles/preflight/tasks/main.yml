@@ -1,3 +1,4 @@
+- import_role: {name: docker, tasks_from: defaults}
 - import_role: {name: images, tasks_from: defaults}
 - import_role: {name: swarm, tasks_from: defaults}
 - import_role: {name: calico, tasks_from: defaults}
@@ -31,5 +32,5 @@
     pulls: ${unique(flatten(preflight_source_parts?map(part -> part.pulls![])))}
     creates: ${flatten(preflight_source_parts?map(part -> part.creates![]))}
     fetches: ${flatten(preflight_source_parts?map(part -> part.fetch![]))}
-    docker_settings: ${to_json(docker_settings!{})}
+    docker_settings: ${(preflight_has.docker?? && bool(preflight_sources))?then(to_json(preflight_pull_settings), omit)}
     cluster_files: [/etc/docker/plumb-swarm, /etc/systemd/system/docker.service.d/plumb.conf]

@@ -8,6 +8,10 @@ preflight_missing_groups: ${difference(["etcd", "docker", "zookeeper", "mesos_ma
 preflight_docker_names: ${docker_packages?map(package -> package?keep_before("="))}
 preflight_docker_pins: ${docker_packages?filter(package -> package?matches("docker([.]io|-ce)=.*"))}
 preflight_members: ${preflight_groups?filter(group -> group != "etcd" || (etcd_state!"present") == "present")}
+# The other settings may need variables that only later plays have.
+preflight_pull_settings: >-
+  ${items2dict(["registry-mirrors", "insecure-registries", "proxies", "http-proxy", "https-proxy"]
+  ?filter(key -> docker_settings[key]??)?map(key -> {"key": key, "value": docker_settings[key]}))}
 preflight_own_images: >-
   ${[ssh_image, jupyter_image] + container_images?filter(image -> image.build??)?map(image -> image.name!"")
   + (base_image_source == "pull")?then([], [base_image])}
