@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReadmeClusterLabTest {
 
-  private static final int ROUND_TRIPS = 27;
+  private static final int ROUND_TRIPS = 30;
 
   @BeforeAll
   static void bringUp() {

@@ -309,7 +309,7 @@ public final class HostSession {
     return take(call, 0).orElseThrow();
   }
 
-  /** Sends a further probe of a call, unless it was sent ahead because the last run had it. */
+  /** Sends a further probe of a call. It may contact other hosts, so it is never sent ahead. */
   public synchronized <T> Reading<T> probeFurther(ModuleCall<?, T> call, Probe<T> further) {
     Probe<T> probe = call.withEnvironment(further);
     List<Command> questions = probe.questions();
@@ -317,19 +317,13 @@ public final class HostSession {
       return probe.read(List.of());
     }
     RunAs as = call.runAs();
-    Optional<List<PrefetchedAnswers.Answer>> ahead = Optional.empty();
-    if (prefetched.isGuessable(call) && questions.stream().noneMatch(Command::isUnshared)) {
-      ahead = prefetched.take(as, questions);
-      prefetched.remember(as, questions);
-    }
     Purpose purpose =
         new Purpose(
             remote.causeOfProbe(call),
             Optional.of(call),
             new IdentityHashMap<>(),
             Map.of(as, Collections.nCopies(questions.size(), call)));
-    return probe.read(
-        ahead.map(HostSession::results).orElseGet(() -> sender.ask(purpose, as, questions)));
+    return probe.read(sender.ask(purpose, as, questions));
   }
 
   private void query(List<ModuleCall<?, ?>> calls) {

@@ -169,7 +169,7 @@ final class PrefetchedAnswers {
   }
 
   /** The environment of a task can select other programs, and may contain secrets. */
-  boolean isGuessable(ModuleCall<?, ?> call) {
+  private boolean isGuessable(ModuleCall<?, ?> call) {
     return memory.filter(each -> each.accepts(call.module())).isPresent()
         && !call.noLog()
         && call.environment().isEmpty();

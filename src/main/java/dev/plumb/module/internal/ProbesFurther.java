@@ -10,9 +10,7 @@ public interface ProbesFurther<S extends Record, T> extends ClusterModule<S, T> 
 
   /**
    * Returns the next probes, whose readings replace the states of their hosts. Asked before the
-   * first plan, and again when all have answered, until it returns none. A probe with an {@link
-   * dev.plumb.remote.Command#unshared unshared} question is sent in its turn; the next run may send
-   * any other with its first request. Pure.
+   * first plan, and again when all have answered, until it returns none. Pure.
    */
   Map<HostName, Probe<T>> furtherProbes(Map<HostName, S> specs, Map<HostName, T> states);
 }
