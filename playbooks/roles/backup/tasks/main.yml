@@ -39,25 +39,24 @@
       changed_when: true
       register: backup_packed
 
-    # fetch keeps the mode of a file that exists. The two modules read a relative path differently.
-    - name: make the backup private
-      file:
-        path: ${backup_file}
-        state: touch
-        mode: '0600'
-        access_time: preserve
-        modification_time: preserve
-      delegate_to: localhost
-      become: false
-      vars: {ansible_become: false}
-      when: backup_packed.changed && backup_file?starts_with("/")
-
     - name: fetch the backup
       fetch:
         src: ${backup_dir}/latest.gpg
         dest: ${backup_file}
         flat: true
       when: backup_packed.changed
+      register: backup_fetched
+
+    # Afterwards, because fetch finds the path and creates its directory. A file system without modes is no failure.
+    - name: make the backup private
+      file:
+        path: ${backup_fetched.dest}
+        mode: '0600'
+      delegate_to: localhost
+      become: false
+      vars: {ansible_become: false}
+      failed_when: false
+      when: backup_packed.changed && !ansible_check_mode
 
     - name: show what the backup contains
       debug:
