@@ -84,15 +84,13 @@ record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInvent
         options.hosts(),
         project.inventory,
         environment,
-        connected -> KeptHosts.during(connected, shared -> command.applyAsInt(project.in(shared))));
+        connected -> KeptHosts.during(connected, shared -> project.runIn(shared, command)));
   }
 
-  private LoadedProject in(ProcessEnvironment environment) {
-    return new LoadedProject(
-        new PlaybookRunner(
-            runner.hosts(), runner.reporting(), false, runner.modules(), environment),
-        playbooks,
-        inventory);
+  private int runIn(ProcessEnvironment environment, ToIntFunction<LoadedProject> command) {
+    return new PlaybookRunner(
+            runner.hosts(), runner.reporting(), false, runner.modules(), environment)
+        .showingProgress(own -> command.applyAsInt(new LoadedProject(own, playbooks, inventory)));
   }
 
   int reverse(Function<Prompter, Reversal> reversal) {

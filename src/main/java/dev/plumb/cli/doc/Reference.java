@@ -7,6 +7,7 @@ import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.report.MarkdownReport;
+import dev.plumb.report.terminal.LogProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,11 @@ public final class Reference {
               "Maximum number of characters of the markdown report (default: "
                   + MarkdownReport.DEFAULT_LIMIT
                   + ")."),
+          new Item(
+              "PLUMB_PROGRESS",
+              "Seconds between the lines of progress that a run without a terminal prints to standard error (default: "
+                  + LogProgress.DEFAULT_SECONDS
+                  + "). 0 prints none."),
           new Item("CI", "If it is set and not false, --warm auto has no effect."),
           new Item("PLUMB_PLAN_KEY", "Key that signs saved plans, instead of .plumb/plan-key."),
           new Item(

@@ -5,6 +5,7 @@ import dev.plumb.cli.option.HostOptions.Fleet;
 import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RetryFile;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunHooks;
@@ -20,12 +21,14 @@ import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.RunSubject;
+import dev.plumb.report.terminal.LogProgress;
 import dev.plumb.reversal.PruningApply;
 import dev.plumb.reversal.Reversal;
 import dev.plumb.reversal.Reversals;
 import dev.plumb.tool.history.LateQuestions;
 import dev.plumb.tool.history.RunRecorder;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -33,28 +36,61 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
  * Runs playbooks and reports the run.
  *
  * @param confirmTasks whether the user confirms each task
+ * @param progress receives the events of all runs, also of silent ones
  */
 public record PlaybookRunner(
     HostOptions hosts,
     ReportOptions reporting,
     boolean confirmTasks,
     ModuleRegistry modules,
-    ProcessEnvironment environment) {
+    ProcessEnvironment environment,
+    EventSink progress) {
+
+  private static final String PROGRESS = "PLUMB_PROGRESS";
+
+  public PlaybookRunner(
+      HostOptions hosts,
+      ReportOptions reporting,
+      boolean confirmTasks,
+      ModuleRegistry modules,
+      ProcessEnvironment environment) {
+    this(hosts, reporting, confirmTasks, modules, environment, _ -> {});
+  }
+
+  /** Does all runs of a command. Without a terminal, standard error shows their progress. */
+  public int showingProgress(ToIntFunction<PlaybookRunner> command) {
+    String given = environment.variables().getOrDefault(PROGRESS, "");
+    if (!given.isEmpty() && !given.matches("[0-9]{1,6}")) {
+      throw new BadInputException(
+          "Invalid interval",
+          "%s must be a number of seconds, or 0 for no progress, but is \"%s\"."
+              .formatted(PROGRESS, given));
+    }
+    int seconds = given.isEmpty() ? LogProgress.DEFAULT_SECONDS : Integer.parseInt(given);
+    if (seconds == 0 || environment.terminals().out() || environment.terminals().err()) {
+      return command.applyAsInt(this);
+    }
+    try (LogProgress log = LogProgress.start(environment.err(), Duration.ofSeconds(seconds))) {
+      return command.applyAsInt(
+          new PlaybookRunner(hosts, reporting, confirmTasks, modules, environment, log));
+    }
+  }
 
   /** Returns a runner with other options. */
   public PlaybookRunner with(HostOptions others) {
-    return new PlaybookRunner(others, reporting, confirmTasks, modules, environment);
+    return new PlaybookRunner(others, reporting, confirmTasks, modules, environment, progress);
   }
 
   /** Returns a runner with other modules. */
   public PlaybookRunner with(ModuleRegistry others) {
-    return new PlaybookRunner(hosts, reporting, confirmTasks, others, environment);
+    return new PlaybookRunner(hosts, reporting, confirmTasks, others, environment, progress);
   }
 
   /** Runs the playbooks and returns the exit status. */
@@ -166,6 +202,7 @@ public record PlaybookRunner(
             InstantSource.system(),
             environment)) {
       recorders.forEach(reports::add);
+      reports.add(progress);
       reports.describe(
           () ->
               new RunSubject(
@@ -260,7 +297,14 @@ public record PlaybookRunner(
   /** Runs the playbooks without any report. */
   public Event.RunEnded runSilently(
       List<Playbook> playbooks, LiveInventory inventory, EventSink recorder, RunHooks hooks) {
-    RunExecutor engine = executor(recorder, _ -> {}, environment);
+    RunExecutor engine =
+        executor(
+            event -> {
+              progress.accept(event);
+              recorder.accept(event);
+            },
+            _ -> {},
+            environment);
     try (InterruptHandler _ =
         InterruptHandler.listen(engine::interrupt, environment.err()::println)) {
       return engine.run(

@@ -1,0 +1,68 @@
+package dev.plumb.report.terminal;
+
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.EventSink;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Prints a line at an interval while a command runs, for a log, which has no live area. The line
+ * has the place of a task instead of its name, because scripts search logs for names.
+ */
+public final class LogProgress implements EventSink, AutoCloseable {
+
+  /** Leaves a busy machine some room below half a minute. */
+  public static final int DEFAULT_SECONDS = 25;
+
+  private final PrintStream out;
+  private final long began = System.nanoTime();
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private int taskCount;
+  private String last = "";
+
+  private LogProgress(PrintStream out) {
+    this.out = out;
+  }
+
+  /** Prints a line after each interval, until it is closed. */
+  public static LogProgress start(PrintStream out, Duration interval) {
+    LogProgress progress = new LogProgress(out);
+    Thread.ofPlatform().daemon().name("progress").start(() -> progress.printEach(interval));
+    return progress;
+  }
+
+  private void printEach(Duration interval) {
+    try {
+      while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
+        print();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized void print() {
+    if (closed.getCount() > 0) {
+      long seconds = Duration.ofNanos(System.nanoTime() - began).toSeconds();
+      out.print("Still working after " + seconds + " s" + last + ".\n");
+      out.flush();
+    }
+  }
+
+  @Override
+  public synchronized void accept(Event event) {
+    if (event instanceof Event.TaskStarted task) {
+      taskCount++;
+      last = ": task " + taskCount + (task.place().known() ? ", at " + task.place() : "");
+    } else if (event instanceof Event.RunEnded) {
+      last = "";
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed.countDown();
+  }
+}
