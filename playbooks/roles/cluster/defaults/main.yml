@@ -1,4 +1,5 @@
 # Defaults that several roles share; each of them depends on this role. Override them in the inventory or with -e.
+# meta/argument_specs.yml has the type and description of each setting of all roles.
 
 # mesos or swarm; see docs/cluster.md.
 stack: mesos
@@ -19,6 +20,8 @@ http_proxy_tls_key: ''
 
 # How many megabytes of a container's output are kept in each of three files; 0 sets no limit.
 container_log_megabytes: 0
+# Whether that also holds beside other log-opts in docker_settings, as in a new project.
+container_log_keep_limit: false
 
 # When a task that plans for all hosts fails on one of them, the others continue.
 plumb_isolate_failures: true

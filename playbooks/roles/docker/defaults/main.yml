@@ -22,7 +22,7 @@ docker_settings: {}
 
 docker_daemon: >-
   ${{"cluster-store": docker_cluster_store, "cluster-advertise": docker_cluster_advertise}
-  + bool(etcd_tls)?then(docker_cluster_store_tls, {}) + docker_log_settings + docker_settings}
+  + bool(etcd_tls)?then(docker_cluster_store_tls, {}) + docker_log_settings + docker_own_settings}
 
 # A docker with a cluster store cannot be in a swarm. With false, a host in a swarm is refused instead.
 docker_leave_swarm: true

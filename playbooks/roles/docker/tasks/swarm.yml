@@ -37,7 +37,7 @@
 
 - name: configure dockerd
   docker_daemon:
-    settings: ${docker_log_settings + docker_settings}
+    settings: ${docker_log_settings + docker_own_settings}
     config_file: ${docker_daemon_file}
   when: docker_settings?has_content
   register: docker_configured

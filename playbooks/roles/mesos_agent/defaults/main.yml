@@ -12,8 +12,10 @@ mesos_agent_attributes: {}
 mesos_agent_resources: ''
 # The services need only docker. ClusterD's own containerizer aborts on cgroup v1.
 mesos_agent_containerizers: ${bool(mesos_from_package)?then("docker", "docker,mesos")}
-# More flags by name. The timeout leaves docker time to pull an image.
-mesos_agent_flags: {executor_registration_timeout: 5mins}
+# More flags by name, which are added to the default ones. With {}, neither are set.
+mesos_agent_flags: ${mesos_agent_default_flags}
+# The timeout leaves docker time to pull an image.
+mesos_agent_default_flags: {executor_registration_timeout: 5mins}
 mesos_agent_package_flags:
   # ClusterD's support for systemd requires /sys/fs/cgroup/systemd, which cgroup v2 does not have. The unit keeps the executors instead.
   systemd_enable_support: 'false'

@@ -75,7 +75,7 @@
     work_dir: ${mesos_agent_work_dir}
     flags: >-
       ${combine(bool(mesos_from_package)?then(mesos_agent_package_flags, {}),
-      bool(mesos_authentication)?then(mesos_agent_authentication_flags, {}), mesos_agent_flags)}
+      bool(mesos_authentication)?then(mesos_agent_authentication_flags, {}), mesos_agent_more_flags)}
     login_file: /run/mesos-agent/login
     settings_file: ${mesos_agent_settings_file}
     # The files of a package keep the time of its build; dpkg's list has that of the installation.

@@ -11,8 +11,9 @@ zookeeper_servers: >-
   cluster_addresses[server])}
 zookeeper_own_id: ${zookeeper_id!(groups.zookeeper?sort?seq_index_of(inventory_hostname) + 1)}
 
-# More settings by their names in zoo.cfg.
-zookeeper_settings: {autopurge.purgeInterval: 24}
+# More settings by their names in zoo.cfg, which are added to the default ones. With {}, neither are set.
+zookeeper_settings: ${zookeeper_default_settings}
+zookeeper_default_settings: {autopurge.purgeInterval: 24}
 
 zookeeper_data_dir: /var/lib/zookeeper/cluster
 zookeeper_config: /etc/zookeeper/conf/zoo.cfg

@@ -72,7 +72,7 @@
     election_port: ${zookeeper_election_port}
     data_dir: ${zookeeper_data_dir}
     config: ${zookeeper_config}
-    settings: ${zookeeper_settings}
+    settings: ${zookeeper_all_settings}
     restart_when_newer:
       - ${zookeeper_unit_file}
     allow_membership_change: ${zookeeper_allow_membership_change}

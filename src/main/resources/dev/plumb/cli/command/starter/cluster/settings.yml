@@ -27,8 +27,9 @@
 
     # Its flags, as keys of daemon.json: for example {max-concurrent-downloads: 5}.
     docker_settings: {}
-    # Each container keeps three log files of this size.
+    # Each container keeps three log files of this size, also beside other log-opts.
     container_log_megabytes: 10
+    container_log_keep_limit: true
 @mesos
     # The cluster store. Default: the host's own member of etcd, or all members for a host without one.
     # docker_cluster_store: etcd://10.0.0.1:2379
