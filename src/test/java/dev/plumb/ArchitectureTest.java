@@ -261,7 +261,9 @@ class ArchitectureTest {
               "diagnostic"),
           row(
               "tool.lint",
-              "Suspicious parts of valid playbooks",
+              "Suspicious parts of valid playbooks and inventories",
+              "module.internal",
+              "yaml",
               "project.playbook",
               "module",
               "value",

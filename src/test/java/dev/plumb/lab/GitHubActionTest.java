@@ -94,7 +94,9 @@ class GitHubActionTest {
     Path workflows = Files.createDirectory(directory.resolve(".github/workflows"));
     Linter.findsNothing(
         List.of("actionlint"),
-        List.of(Files.copy(Path.of("docs/ci/github.yml"), workflows.resolve("plumb.yml"))));
+        List.of(
+            Files.copy(Path.of("docs/ci/github.yml"), workflows.resolve("plumb.yml")),
+            Files.copy(Path.of("docs/ci/cluster.yml"), workflows.resolve("cluster.yml"))));
   }
 
   private static String script() throws Exception {

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.json.JsonReader;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.internal.SpecifiedType;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -117,13 +118,17 @@ final class ArgumentSpecValidator {
             .add(name.substring(dot + 1));
         problems.addError(
             "Missing argument",
-            "%s needs \"%s\", %s, and it is not set.".formatted(subject, name, words(type(rules))));
+            "%s needs \"%s\", %s, and it is not set."
+                .formatted(subject, name, SpecifiedType.words(type(rules))));
       }
       return;
     }
     Value value = given.get();
-    if (!fits(type(rules), value)) {
-      addProblem(name, value, "must be " + words(type(rules)) + ", but was " + value.describe());
+    if (!SpecifiedType.fits(type(rules), value)) {
+      addProblem(
+          name,
+          value,
+          "must be " + SpecifiedType.words(type(rules)) + ", but was " + value.describe());
       return;
     }
     List<Value> each = value instanceof Value.Items items ? items.list() : List.of(value);
@@ -153,7 +158,10 @@ final class ArgumentSpecValidator {
           .ifPresent(
               kind ->
                   each.stream()
-                      .filter(one -> !fits(kind, converts(rules) ? converted(kind, one) : one))
+                      .filter(
+                          one ->
+                              !SpecifiedType.fits(
+                                  kind, converts(rules) ? converted(kind, one) : one))
                       .findFirst()
                       .ifPresent(
                           one ->
@@ -161,7 +169,7 @@ final class ArgumentSpecValidator {
                                   name,
                                   one,
                                   "must be a list whose entries are each %s, but one was %s"
-                                      .formatted(words(kind), one.describe()))));
+                                      .formatted(SpecifiedType.words(kind), one.describe()))));
     }
     if (rules.get("options").orElse(Value.nothing()) instanceof Value.Entries inner) {
       for (int i = 0; i < each.size(); i++) {
@@ -188,43 +196,12 @@ final class ArgumentSpecValidator {
     return rules.get("type").map(Value::toString).orElse("str");
   }
 
-  private static boolean fits(String type, Value value) {
-    String text = value.toString().strip();
-    boolean scalar = value.isScalar();
-    return switch (type) {
-      case "int" -> scalar && text.matches("[+-]?[0-9]+");
-      case "float" -> scalar && text.matches("[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]+)?");
-      case "bool" -> scalar && isBool(text);
-      case "list" -> value instanceof Value.Items || scalar;
-      case "dict" -> value instanceof Value.Entries;
-      case "str", "path", "bytes", "bits" -> scalar;
-      default -> true;
-    };
-  }
-
-  private static boolean isBool(String text) {
-    return text.toLowerCase(Locale.ROOT).matches("true|false|yes|no|on|off|1|0|y|n|t|f");
-  }
-
   private static boolean isTrue(Value value) {
     return value.toString().toLowerCase(Locale.ROOT).matches("true|yes|on|1");
   }
 
   private static boolean same(Value a, Value b) {
     return a.toString().equals(b.toString());
-  }
-
-  private static String words(String type) {
-    return switch (type) {
-      case "int" -> "an integer";
-      case "float" -> "a number";
-      case "bool" -> "true or false";
-      case "list" -> "a list";
-      case "dict" -> "a mapping";
-      case "path" -> "a path";
-      case "raw" -> "any value";
-      default -> "a string";
-    };
   }
 
   private void addProblem(String name, Value value, String must) {

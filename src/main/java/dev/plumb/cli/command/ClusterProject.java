@@ -16,12 +16,12 @@ record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironmen
 
   private static final String INVENTORY = "inventory/hosts.yml";
   private static final List<String> PAGES =
-      List.of("cluster.md", "cluster-reference.md", "notebook.md");
+      List.of("cluster.md", "cluster-reference.md", "cluster-settings.md", "notebook.md");
 
   /** A link to a page of the manual that a project lacks. */
   private static final Pattern OTHER_PAGE =
       Pattern.compile(
-          "\\[([^\\]]*)]\\((?!#|https?:|cluster\\.md|cluster-reference\\.md|notebook\\.md|playbooks/)[^)]*\\)");
+          "\\[([^\\]]*)]\\((?!#|https?:|cluster\\.md|cluster-(?:reference|settings)\\.md|notebook\\.md|playbooks/)[^)]*\\)");
 
   /** Writes a project with its own playbooks, and returns the number of files. */
   int copy() {

@@ -8,6 +8,7 @@ import dev.plumb.cli.option.VaultDecryption;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.PlaybookListing;
 import dev.plumb.cli.run.RunModules;
+import dev.plumb.cli.run.VariableWarnings;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
@@ -165,6 +166,10 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
             Wiring.templates(ControllerAccess.NONE, options.project())::checkFile);
     found.addAll(lint.check(playbooks));
     found.addAll(lint.checkVariables(options.extraVars().values()));
+    if (options.inventory().isEmpty()) {
+      found.addAll(
+          new VariableWarnings(playbooks, List.of(), options.extraVars(), environment).forLint());
+    }
     if (!options.inventory().isEmpty()) {
       found.addAll(
           collectProblems(
@@ -245,6 +250,10 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     Set<Value> values = Collections.newSetFromMap(new IdentityHashMap<>());
     inventory.current().vars().values().forEach(vars -> values.addAll(vars.values()));
     found.addAll(lint.checkVariables(values));
+    found.addAll(
+        new VariableWarnings(
+                playbooks, inventory.current().vars().values(), options.extraVars(), environment)
+            .forLint());
     Templates templates = Wiring.templates(ControllerAccess.NONE, options.project());
     // Syntax errors come with the check of a host, which knows whether a task renders the value.
     values.stream()

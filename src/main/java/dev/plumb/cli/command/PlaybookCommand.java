@@ -15,6 +15,7 @@ import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.SavedPlans;
 import dev.plumb.cli.run.StartAtTask;
 import dev.plumb.cli.run.TaskConfirmation;
+import dev.plumb.cli.run.VariableWarnings;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
@@ -391,9 +392,26 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
         new VarsPrompts(environment.prompter(), environment.redaction())
             .resolve(read.first(), hosts.run().extraVars().keySet());
     environment.printProblems(PlaybookListing.unknownTags(playbooks, hosts.run()));
-    PlaybookRunner runner =
-        new PlaybookRunner(
-            hosts, options.reporting(), options.confirmTasks(), modules, environment);
+    new VariableWarnings(
+            read.first(),
+            read.second().current().vars().values(),
+            hosts.run().extraVars(),
+            environment)
+        .print();
+    return new PlaybookRunner(
+            hosts, options.reporting(), options.confirmTasks(), modules, environment)
+        .showingProgress(runner -> runLoaded(options, runner, playbooks, read.second(), recorders));
+  }
+
+  private static int runLoaded(
+      Options options,
+      PlaybookRunner runner,
+      List<Playbook> playbooks,
+      LiveInventory loaded,
+      Function<List<Playbook>, List<EventSink>> recorders) {
+    HostOptions hosts = options.hosts();
+    ProcessEnvironment environment = runner.environment();
+    Supplier<LiveInventory> inventory = () -> inventory(options, environment);
     return options
         .plan()
         .map(use -> new SavedPlans(runner).run(use, playbooks, inventory))
@@ -408,11 +426,11 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
               return hosts.words().contains(PRUNE) && hosts.run().mode() == Mode.APPLY
                   ? runner.applyAndPrune(
                       playbooks,
-                      read.second(),
+                      loaded,
                       hooks,
                       recorders.apply(playbooks),
                       Reversal.Prune.unattended(others, false))
-                  : runner.run(playbooks, read.second(), hooks, recorders.apply(playbooks));
+                  : runner.run(playbooks, loaded, hooks, recorders.apply(playbooks));
             });
   }
 

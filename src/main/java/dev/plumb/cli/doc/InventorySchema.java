@@ -2,8 +2,12 @@ package dev.plumb.cli.doc;
 
 import static dev.plumb.value.Value.object;
 
+import dev.plumb.tool.lint.Setting;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The JSON Schema of YAML inventories. */
 final class InventorySchema {
@@ -12,8 +16,11 @@ final class InventorySchema {
 
   private InventorySchema() {}
 
-  static Value schema() {
-    Value vars =
+  /**
+   * @param settings the variables that the roles of the project describe
+   */
+  static Value schema(Map<String, Setting> settings) {
+    Value.Entries vars =
         object(
             "description",
             "Variables.",
@@ -34,9 +41,66 @@ final class InventorySchema {
         "definitions",
             object(
                 "vars",
-                vars,
+                settings.isEmpty()
+                    ? vars
+                    : vars.overriddenBy(object("properties", properties(settings))),
                 "group",
                 object("type", MAPPING, "properties", group, "additionalProperties", false)));
+  }
+
+  /** Returns the settings as properties. A value can always be a template, or nothing. */
+  private static Value properties(Map<String, Setting> settings) {
+    Map<String, Value> all = new LinkedHashMap<>();
+    settings.forEach(
+        (name, setting) ->
+            all.put(name, of(setting).overriddenBy(object("description", setting.description()))));
+    return Value.map(all);
+  }
+
+  private static Value.Entries of(Setting setting) {
+    List<Value> forms = new ArrayList<>();
+    setting.types().forEach(type -> forms.addAll(forms(type, setting)));
+    if (!setting.also().isEmpty()) {
+      forms.add(object("enum", setting.also()));
+    }
+    forms.add(text("\\$\\{|<#|\\{[{%]"));
+    forms.add(object("type", "null"));
+    return object("anyOf", forms);
+  }
+
+  private static List<Value> forms(String type, Setting setting) {
+    Value number = object("type", "number");
+    return switch (type) {
+      case "int" -> List.of(object("type", "integer"), text("^[+-]?[0-9]+$"));
+      case "float" -> List.of(number, text("^[+-]?[0-9.]+$"));
+      case "duration" -> List.of(number, text("^([0-9.]+(ms|[hms])?)$|^([0-9]+(ms|[hms]))+$"));
+      case "bool" ->
+          List.of(
+              object("type", "boolean"),
+              object("enum", List.of("true", "false", "yes", "no", "on", "off", 1, 0)));
+      case "list" -> List.of(object("type", "array", "items", of(setting.element())));
+      case "dict" ->
+          List.of(
+              setting.keys().isEmpty()
+                  ? object("type", "object")
+                  : object(
+                      "type",
+                      "object",
+                      "properties",
+                      properties(setting.keys()),
+                      "additionalProperties",
+                      false));
+      case "str", "path" ->
+          List.of(
+              setting.choices().isEmpty()
+                  ? object("type", List.of("string", "number", "boolean"))
+                  : object("enum", setting.choices()));
+      default -> List.of(object());
+    };
+  }
+
+  private static Value text(String pattern) {
+    return object("type", "string", "pattern", pattern);
   }
 
   private static Value map(String description, Value of) {

@@ -11,7 +11,11 @@ import dev.plumb.module.PlumbModule;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.playbook.PlaybookKeywords;
+import dev.plumb.tool.lint.Setting;
 import dev.plumb.value.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +41,10 @@ public final class SchemaCommand implements Subcommand<Boolean> {
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.flag(spec, "Print the schema of YAML inventories instead.", "--inventory");
+    Flags.flag(
+        spec,
+        "Print the schema of YAML inventories instead, with the settings of the project's roles.",
+        "--inventory");
   }
 
   @Override
@@ -57,8 +64,27 @@ public final class SchemaCommand implements Subcommand<Boolean> {
         .out()
         .println(
             JsonWriter.readable(
-                inventory ? InventorySchema.schema() : schema(RunModules.find(environment))));
+                inventory
+                    ? InventorySchema.schema(Setting.ofRoles(roles(environment)))
+                    : schema(RunModules.find(environment))));
     return ExitStatus.DONE.number();
+  }
+
+  private static List<Path> roles(ProcessEnvironment environment) {
+    List<Path> roles = new ArrayList<>();
+    for (String name : List.of("playbooks/roles", "roles")) {
+      Path folder = environment.workingDirectory().resolve(name);
+      if (Files.isDirectory(folder)) {
+        try (Stream<Path> entries = Files.list(folder)) {
+          roles.addAll(entries.sorted().toList());
+        } catch (IOException _) {
+          environment
+              .err()
+              .println("plumb: " + name + " is not readable, so the schema lacks its settings.");
+        }
+      }
+    }
+    return roles;
   }
 
   /** Returns the schema of playbooks that use these modules. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
 /** Default options from {@code plumb.yml} in the working directory. Each setting is one option. */
@@ -180,6 +181,14 @@ public final class ProjectSettings {
     return read(environment, new ArrayList<>()).flatMap(all -> all.get(setting)).orElse(null)
             instanceof Value.Bool bool
         && bool.truth();
+  }
+
+  /** Returns the values of a setting that takes a list. */
+  public static List<String> words(String setting, ProcessEnvironment environment) {
+    return read(environment, new ArrayList<>()).flatMap(all -> all.get(setting)).stream()
+        .flatMap(value -> texts(value).stream())
+        .flatMap(value -> Stream.of(value.toString().split(",", -1)))
+        .toList();
   }
 
   /** Returns the names of all settings. */

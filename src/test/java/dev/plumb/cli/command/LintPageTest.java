@@ -54,6 +54,14 @@ class LintPageTest {
       words.addAll(
           List.of("-i", Files.writeString(folder.resolve("hosts.yml"), playbook).toString()));
     }
+    if (playbook.startsWith("# settings")) {
+      Files.writeString(
+          file,
+          "- hosts: all\n  roles: [%s]\n"
+              .formatted(Path.of("playbooks/roles/cluster").toAbsolutePath()));
+      words.addAll(
+          List.of("-i", Files.writeString(folder.resolve("hosts.yml"), playbook).toString()));
+    }
     new Cli(TestEnvironments.of(stream, stream, false, Map.of(), folder, Optional.empty()))
         .run(words.toArray(String[]::new));
     return out.toString(StandardCharsets.UTF_8)

@@ -8,6 +8,7 @@ import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.yamlmodule.DeclaredModules;
+import dev.plumb.tool.lint.Setting;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.YamlReader;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SchemaCommandTest {
 
   private static final Value.Entries SCHEMA = (Value.Entries) SchemaCommand.schema(modules());
+
+  private static final Map<String, Setting> SETTINGS =
+      Setting.ofRoles(List.of(Path.of("playbooks/roles/cluster")));
 
   /** The built-in modules and those of our roles. */
   private static List<PlumbModule<?, ?>> modules() {
@@ -87,9 +92,15 @@ class SchemaCommandTest {
         "{all: {children: {etcd: {hosts: {a: text}}}}} | false",
         "{all: {vars: {'not-a-name': 1}}} | false",
         "[a, b] | false",
+        "{all: {vars: {jupyter_memory: auto, backup_generations: '7', mine: [1]}}} | true",
+        "{all: {vars: {jupyter_packages: '${mine}', etcd_tls: }}} | true",
+        "{all: {vars: {calico_pools: [{cidr: 10.0.0.0/24, nat_outgoing: false}]}}} | true",
+        "{all: {vars: {calico_pools: [{cidr: 10.0.0.0/24, nat-outgoing: false}]}}} | false",
+        "{all: {vars: {jupyter_memory: 4G}}} | false",
+        "{all: {hosts: {a: {stack: swam}}}} | false",
       })
   void describesInventories(String inventory, boolean right) {
-    Value.Entries schema = (Value.Entries) InventorySchema.schema();
+    Value.Entries schema = (Value.Entries) InventorySchema.schema(SETTINGS);
     Value read = YamlReader.read(new SourceText("", inventory), new Diagnostics()).orElseThrow();
     assertThat(fits(read, schema, schema)).isEqualTo(right);
   }
@@ -98,7 +109,7 @@ class SchemaCommandTest {
   @ValueSource(strings = {"inventory/lab.yml", "inventory/hosts.yml"})
   void acceptsOurInventories(Path file) {
     if (Files.exists(file)) {
-      Value.Entries schema = (Value.Entries) InventorySchema.schema();
+      Value.Entries schema = (Value.Entries) InventorySchema.schema(SETTINGS);
       Value read = YamlReader.readFile(file, "", Place.NONE, new Diagnostics()).orElseThrow();
       assertThat(fits(read, schema, schema)).isTrue();
     }
@@ -139,7 +150,7 @@ class SchemaCommandTest {
       return false;
     }
     if (rules.get("pattern") instanceof Value.Text pattern
-        && !value.toString().matches("(?s).*" + pattern.text() + ".*")) {
+        && !Pattern.compile(pattern.text()).matcher(value.toString()).find()) {
       return false;
     }
     if (value instanceof Value.Items items && rules.get("items") instanceof Value.Entries each) {
@@ -184,6 +195,7 @@ class SchemaCommandTest {
         };
     return types instanceof Value.Items several
         ? several.list().contains(Value.text(type))
-        : List.of(type).contains(types.toString());
+        : type.equals(types.toString())
+            || (types.toString().equals("integer") && value instanceof Value.Num(Long _, _));
   }
 }

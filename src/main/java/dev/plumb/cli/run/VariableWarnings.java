@@ -1,0 +1,62 @@
+package dev.plumb.cli.run;
+
+import dev.plumb.cli.option.ProjectSettings;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.project.playbook.Playbook;
+import dev.plumb.tool.lint.GivenVariables;
+import dev.plumb.tool.lint.LintRule;
+import dev.plumb.tool.lint.SkippedRules;
+import dev.plumb.value.Value;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The warnings about the variables that a command is given.
+ *
+ * @param hosts the variables of each host of the inventory
+ */
+public record VariableWarnings(
+    List<Playbook> playbooks,
+    Collection<Map<String, Value>> hosts,
+    Map<String, Value> extraVars,
+    ProcessEnvironment environment) {
+
+  /** Prints them before a run, except those of rules that the project skips. */
+  public void print() {
+    List<Diagnostic> found = find(false);
+    if (!found.isEmpty()) {
+      List<String> skipped = ProjectSettings.words("skip_rules", environment);
+      environment.printProblems(
+          found.stream()
+              .filter(
+                  each -> LintRule.of(each).map(LintRule::id).filter(skipped::contains).isEmpty())
+              .toList());
+    }
+  }
+
+  /** Returns them for {@code plumb lint}. */
+  public List<Diagnostic> forLint() {
+    return find(true);
+  }
+
+  private List<Diagnostic> find(boolean isLint) {
+    Path here = environment.workingDirectory();
+    // Any other working directory may be a home directory, or the root.
+    boolean isProject =
+        ProjectSettings.exist(environment)
+            || Files.exists(here.resolve("ansible.cfg"))
+            || Files.isDirectory(here.resolve("roles"));
+    return new GivenVariables(hosts, extraVars)
+        .check(
+            playbooks,
+            isProject ? Optional.of(here) : Optional.empty(),
+            new SkippedRules(Set.of()),
+            isLint);
+  }
+}
