@@ -341,6 +341,7 @@ argument_specs:
       swarm_recover_from: {type: str, description: "After the loss of the quorum, the manager whose data continues the swarm."}
       swarm_network: {type: str, description: "The name of the overlay network."}
       swarm_subnet: {type: str, description: "Its addresses."}
+      swarm_address_pool: {type: str, description: "The range from which a new swarm takes its ingress network; docker's 10.0.0.0/8 if it is empty."}
       swarm_jupyter_hosts: {type: list, elements: str, description: "The hosts that may run the notebook; all if it is empty."}
       swarm_jupyter_limits:
         type: dict
@@ -394,6 +395,8 @@ argument_specs:
 
       # ---- Preflight
       preflight_packet_filter: {type: bool, description: "Whether to refuse hosts whose packet filter drops what no rule accepts."}
+      preflight_network: {type: bool, description: "Whether to test the ports between the hosts, and to compare the ranges of containers with their networks."}
+      preflight_sources: {type: bool, description: "Whether to test the sources of packages and images."}
       preflight_clocks_within: {type: duration, description: "The greatest difference between the hosts' clocks."}
       preflight_systems: {type: [list, str], description: "The operating systems that are accepted."}
       preflight_architectures: {type: [list, str], description: "The architectures that are accepted."}
@@ -406,6 +409,7 @@ argument_specs:
       preflight_downloads: {type: [list, dict], description: "The downloads that are tried."}
       preflight_npm_url: {type: str, description: "The URL that tests the access to the npm registry."}
       preflight_pip_url: {type: str, description: "The URL that tests the access to the package index."}
+      preflight_debian_url: {type: str, description: "The URL that tests the access to Debian's packages for the images."}
       preflight_address: {type: str, description: "The address that the host must have."}
       preflight_public_address: {type: str, choices: [warn, allow, refuse], description: "What a public address causes."}
       preflight_groups: {type: list, elements: str, description: "The host's groups that the stack uses."}

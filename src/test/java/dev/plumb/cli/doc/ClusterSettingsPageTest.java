@@ -131,7 +131,7 @@ class ClusterSettingsPageTest {
     if (text.contains("${") || text.contains("<#")) {
       return "computed";
     }
-    if (text.startsWith("https://")) {
+    if (text.matches("https?://.*")) {
       return "the public one";
     }
     return text.isEmpty() ? "empty" : "`" + text + "`";
