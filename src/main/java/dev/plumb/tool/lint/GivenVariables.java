@@ -62,7 +62,8 @@ public final class GivenVariables {
     SettingValues values = new SettingValues(found::add);
     given.forEach(
         (name, all) -> {
-          if (settings.get(name) instanceof Setting setting) {
+          Setting setting = settings.get(name);
+          if (setting != null) {
             all.forEach(value -> values.check(name, setting, value));
           }
         });

@@ -193,7 +193,6 @@ final class MisspeltNames {
         roles.addAll(entries.sorted().toList());
       } catch (IOException _) {
         // A project need not have this directory.
-        continue;
       }
     }
     return roles;

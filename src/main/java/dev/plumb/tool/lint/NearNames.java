@@ -44,11 +44,10 @@ final class NearNames {
     List<String> loose = new ArrayList<>();
     known.forEach(
         (other, words) -> {
-          if (isSlip(given, words)
-              || (settings.containsKey(other) && isOneEditApart(name, other))) {
+          Setting setting = settings.get(other);
+          if (isSlip(given, words) || (setting != null && isOneEditApart(name, other))) {
             near.add(other);
-          } else if (settings.get(other) instanceof Setting setting
-              && isOtherWording(given, words, setting)) {
+          } else if (setting != null && isOtherWording(given, words, setting)) {
             loose.add(other);
           }
         });
