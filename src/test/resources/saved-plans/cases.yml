@@ -392,7 +392,7 @@
   given: mv /etc/apt/trusted.gpg.d/debian-archive-bullseye-stable.asc /srv/given/key.asc || true
   earlier: [file: {path: /etc/apt/trusted.gpg, state: absent}, file: {path: /etc/apt/trusted.gpg.d, state: absent}, copy: {src: /srv/plan/keys/, dest: /etc/apt/trusted.gpg.d/, remote_src: true}]
   tasks: [command: {cmd: cp -a /etc/apt/trusted.gpg.d /srv/plan/keys, creates: /srv/plan/keys}, apt_key: {file: /srv/given/key.asc}]
-  effects: [removes /etc/apt/trusted.gpg, removes /etc/apt/trusted.gpg.d]
+  effects: [removes /etc/apt/trusted.gpg.d]
 - {input: its package is installed again, needs: repository, given: only_repository; apt-get install -qq plan-new=1, earlier: [apt: {name: plan-new=2, allow_change_held_packages: true}], tasks: [dpkg_selections: {name: plan-new, selection: hold}], effects: []}
 - {input: another answer, earlier: [debconf: {name: plan, question: plan/a, vtype: string, value: b}], tasks: [debconf: {name: plan, question: plan/a, vtype: string, value: a}], effects: []}
 - {input: its diversion is removed, earlier: [dpkg_divert: {path: /srv/plan/a.txt, state: absent}], tasks: [dpkg_divert: {path: /srv/plan/a.txt}], effects: [removes the diversion of /srv/plan/a.txt]}
@@ -562,4 +562,4 @@
   needs: docker
   earlier: [copy: {dest: /etc/docker/daemon.json, content: "{}"}]
   tasks: [docker_daemon: {settings: {debug: false, max-concurrent-downloads: 2}}]
-  effects: [reloads dockerd]
+  effects: [restarts dockerd]

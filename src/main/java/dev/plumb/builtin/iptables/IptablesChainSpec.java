@@ -145,6 +145,6 @@ record IptablesChainSpec(
         rules.stream().filter(_ -> stays).map(rule -> rule.toRule(table.ipVersion())).toList(),
         policy,
         effects);
-    effects.removesIf(!effects.areKnown() && !stays, "the chain " + ownChain());
+    effects.removesIf(!effects.areKnown(), (stays ? "other rules of " : "the chain ") + ownChain());
   }
 }
