@@ -84,6 +84,21 @@ class TrialsLabTest {
   }
 
   @Test
+  void staysBelowTheLimitOnLoginsThatASlowChangeSets() {
+    output(
+        HOST,
+        """
+        ufw limit 22/tcp
+        printf '#!/bin/sh\\n[ "$1" != start ] || sleep 14\\n' >/etc/ufw/after.init; chmod +x /etc/ufw/after.init
+        """);
+    try {
+      LabHosts.apply(folder, HOST, "- ufw: {state: enabled}").endedWith(0);
+    } finally {
+      output(HOST, "ufw allow 22/tcp; chmod -x /etc/ufw/after.init");
+    }
+  }
+
+  @Test
   void takesBackASlowChangeThatLocksPlumbOut() {
     slowDown("iptables-restore");
 

@@ -17,8 +17,8 @@ public final class ConfirmedChange {
   /** Until the change is made: the answer that it will be has to get through before. */
   private static final Duration RECONNECT_DELAY = Duration.ofSeconds(3);
 
-  /** What a host needs to take a change back, and a client to find out. */
-  private static final Duration CONFIRM_MARGIN = Duration.ofSeconds(20);
+  /** What a host needs to end a slow change and take it back, and a client to find out. */
+  private static final Duration CONFIRM_MARGIN = Duration.ofSeconds(40);
 
   private static final String FOLDER = "/run/plumb-trial";
 

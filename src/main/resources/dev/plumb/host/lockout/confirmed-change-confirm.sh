@@ -2,6 +2,9 @@
 # It may be repeated. Only a confirmed trial removes its directory.
 
 # include confirmed-change-functions.sh
+# Each further connection would count against a limit on logins that the change has just set.
+waited=0
+while [ $waited -lt 20 ] && [ ! -e "$trial/made" ] && watched; do sleep 1; waited=$((waited + 1)); done
 if [ ! -d "$trial/decided" ] && watched; then
   if [ -e "$trial/seen" ]; then
     if mkdir "$trial/decided" 2>/dev/null; then true >"$trial/confirmed"; exit 0; fi
