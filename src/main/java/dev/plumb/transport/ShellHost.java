@@ -512,9 +512,10 @@ public class ShellHost implements RemoteHost {
 
   @Override
   public void abort() {
+    // First, or a new firewall would count the closing of each shell against its limit on logins.
+    link.abort();
     streams.forEach(ShellProcess::close);
     abandonShells();
-    link.abort();
   }
 
   @Override
