@@ -22,12 +22,20 @@ class LogProgressTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
-  void showsASlowTaskOnStandardError() throws IOException {
+  void showsASlowTaskInTheTextReport() throws IOException {
     assertThat(check("1", false)).isZero();
 
-    assertThat(err.toString(StandardCharsets.UTF_8))
+    assertThat(out.toString(StandardCharsets.UTF_8))
         .containsPattern("(?m)^Still working after \\d+ s: task 1, at .*site.yml:4:7\\.$");
+    assertThat(err.size()).isZero();
+  }
+
+  @Test
+  void leavesAnotherFormatAlone() throws IOException {
+    assertThat(check("1", false, "--format=json")).isZero();
+
     assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("Still working");
+    assertThat(err.toString(StandardCharsets.UTF_8)).contains("Still working");
   }
 
   @Test
@@ -35,7 +43,7 @@ class LogProgressTest {
     assertThat(check("1", true)).isZero();
     assertThat(check("0", false)).isZero();
 
-    assertThat(err.size()).isZero();
+    assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("Still working");
   }
 
   @Test
@@ -48,6 +56,10 @@ class LogProgressTest {
   }
 
   private int check(String interval, boolean isTerminal) throws IOException {
+    return check(interval, isTerminal, "--no-color");
+  }
+
+  private int check(String interval, boolean isTerminal, String option) throws IOException {
     Path site =
         Files.writeString(
             folder.resolve("site.yml"),
@@ -67,6 +79,6 @@ class LogProgressTest {
                 Map.of("PLUMB_PROGRESS", interval),
                 folder,
                 Optional.empty()))
-        .run("check", site.toString(), "--no-lookahead", "--lock-timeout", "60");
+        .run("check", site.toString(), "--no-lookahead", "--lock-timeout", "60", option);
   }
 }

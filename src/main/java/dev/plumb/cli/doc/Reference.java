@@ -66,9 +66,9 @@ public final class Reference {
                   + ")."),
           new Item(
               "PLUMB_PROGRESS",
-              "Seconds between the lines of progress that a run without a terminal prints to standard error (default: "
+              "Seconds between the lines of progress of a run without a terminal (default: "
                   + LogProgress.DEFAULT_SECONDS
-                  + "). 0 prints none."),
+                  + ", or 0 with --format). 0 prints none."),
           new Item("CI", "If it is set and not false, --warm auto has no effect."),
           new Item("PLUMB_PLAN_KEY", "Key that signs saved plans, instead of .plumb/plan-key."),
           new Item(

@@ -3,6 +3,7 @@ package dev.plumb.cli.run;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.HostOptions.Fleet;
 import dev.plumb.cli.option.ProjectSettings;
+import dev.plumb.cli.option.ReportFile;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RetryFile;
 import dev.plumb.diagnostic.BadInputException;
@@ -64,7 +65,7 @@ public record PlaybookRunner(
     this(hosts, reporting, confirmTasks, modules, environment, _ -> {});
   }
 
-  /** Does all runs of a command. Without a terminal, standard error shows their progress. */
+  /** Does all runs of a command. Without a terminal, their text report shows their progress. */
   public int showingProgress(ToIntFunction<PlaybookRunner> command) {
     String given = environment.variables().getOrDefault(PROGRESS, "");
     if (!given.isEmpty() && !given.matches("[0-9]{1,6}")) {
@@ -73,11 +74,17 @@ public record PlaybookRunner(
           "%s must be a number of seconds, or 0 for no progress, but is \"%s\"."
               .formatted(PROGRESS, given));
     }
-    int seconds = given.isEmpty() ? LogProgress.DEFAULT_SECONDS : Integer.parseInt(given);
+    // Scripts parse the other formats, and cron mails whatever standard error has.
+    boolean isText =
+        reporting.adHoc().isEmpty() && reporting.files().stream().noneMatch(ReportFile::isPrinted);
+    int seconds =
+        !given.isEmpty() ? Integer.parseInt(given) : isText ? LogProgress.DEFAULT_SECONDS : 0;
     if (seconds == 0 || environment.terminals().out() || environment.terminals().err()) {
       return command.applyAsInt(this);
     }
-    try (LogProgress log = LogProgress.start(environment.err(), Duration.ofSeconds(seconds))) {
+    try (LogProgress log =
+        LogProgress.start(
+            isText ? environment.out() : environment.err(), Duration.ofSeconds(seconds))) {
       return command.applyAsInt(
           new PlaybookRunner(hosts, reporting, confirmTasks, modules, environment, log));
     }
