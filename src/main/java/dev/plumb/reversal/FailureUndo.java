@@ -12,6 +12,7 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.HostLogs;
 import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.engine.undo.UndoLog;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.remote.UnreachableException;
@@ -134,21 +135,28 @@ final class FailureUndo {
         .first(host.name())
         .map(task -> "an undo cannot take back " + task)
         .or(() -> outages.newService(host.name()).map(service -> "an undo would stop " + service))
-        .or(() -> unsaved(host).map(path -> "an undo cannot restore " + path));
+        .or(() -> gapInLogs(host));
   }
 
   /** Only the host's logs show what was too large to save. */
-  private Optional<String> unsaved(HostRun host) {
+  private Optional<String> gapInLogs(HostRun host) {
     if (!context.undo().hasState(host.name())) {
       return Optional.empty();
     }
     try {
-      return new HostLogs(host.session())
-              .read(context.undo().run(), context.undo().references(host.name()), false)
-              .values()
-              .stream()
+      HostLogs stored = new HostLogs(host.session());
+      List<UndoLog.Pointer> known = context.undo().references(host.name());
+      Collection<UndoLog> logs = stored.read(context.undo().run(), known, false).values();
+      boolean lacksOne =
+          known.stream()
+              .filter(each -> each.host().equals(stored.host()))
+              .anyMatch(each -> logs.stream().noneMatch(log -> log.ids().contains(each.id())));
+      return lacksOne
+          ? Optional.of("plumb cannot read all that the run has saved")
+          : logs.stream()
               .flatMap(log -> log.unsaved().stream())
-              .findFirst();
+              .findFirst()
+              .map(path -> "an undo cannot restore " + path);
     } catch (UnreachableException _) {
       // The undo reports it.
       return Optional.empty();

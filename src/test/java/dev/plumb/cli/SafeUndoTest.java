@@ -174,6 +174,41 @@ class SafeUndoTest {
     assertThat(project.file("settings")).hasContent("old");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "old/, new/, rm -r @old, true",
+    "old/, new/, rm @old/only, true",
+    "old/only, new/only, rm @old/only, true",
+    "old/, new/, touch @other, false"
+  })
+  void keepsACopyOnlyIfACommandHasRemovedItsSource(
+      String source, String dest, String command, boolean stays) {
+    project.write("old/only", "copy");
+    project.write("new/earlier", "");
+    String tasks =
+        "- copy: {src: \"@%s\", dest: \"@%s\", remote_src: true}\n- command: %s\n"
+            .formatted(source, dest, command);
+
+    assertThat(apply(SETTINGS + tasks + FAILURE, "--undo-on-failure")).isEqualTo(3);
+
+    assertThat(Files.exists(project.file("new/only"))).as(project::output).isEqualTo(stays);
+    assertThat(project.file("settings")).hasContent("old");
+  }
+
+  @Test
+  void restoresAFileThatTheResultOfABuildHasReplaced() {
+    String tasks =
+        """
+        - shell: echo built >@result
+        - copy: {src: "@result", dest: "@settings", remote_src: true}
+        - command: rm @result
+        """;
+
+    assertThat(apply(tasks + FAILURE, "--undo-on-failure")).isEqualTo(3);
+
+    assertThat(project.file("settings")).as(project::output).hasContent("old");
+  }
+
   @Test
   void restoresNoLinkToWhatItCannotRestore() throws IOException {
     writeTooManyFiles();

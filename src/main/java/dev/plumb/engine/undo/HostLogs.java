@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /** Reads the logs on one host. Each is read, and later undone, as the user who owns it. */
 public final class HostLogs {
   private static final ShellScript LIST = ShellScript.of(HostLogs.class, "list-runs.sh");
+  private static final ShellScript GONE = ShellScript.of(HostLogs.class, "gone-sources.sh");
   private static final ShellScript READ = ShellScript.of(HostLogs.class, "read-log.sh");
 
   private final HostSession session;
@@ -146,8 +147,15 @@ public final class HostLogs {
                   .ifPresent(
                       text -> logs.put(each.as(), UndoLog.read(text, each.directory(), diff))));
     } while (!more.isEmpty());
-    OnlyCopies.keep(logs.values());
+    OnlyCopies.keep(logs, this::gone);
     return logs;
+  }
+
+  /** Returns the paths that are missing or empty; all, if the host does not answer. */
+  private List<String> gone(RunAs as, List<String> paths) {
+    return ask(as, GONE.command(paths.toArray(String[]::new)))
+        .map(text -> text.lines().toList())
+        .orElse(paths);
   }
 
   /** Describes what an undo would restore, by the ID of the run. */

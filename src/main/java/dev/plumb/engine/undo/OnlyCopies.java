@@ -1,5 +1,6 @@
 package dev.plumb.engine.undo;
 
+import dev.plumb.remote.RunAs;
 import dev.plumb.restore.FileState;
 import dev.plumb.restore.FormerFile;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,12 +51,40 @@ final class OnlyCopies {
             .collect(Collectors.toSet());
   }
 
-  /** Moves these files, and the links that would lead nowhere, to what stays of a host's logs. */
-  static void keep(Collection<UndoLog> logs) {
-    if (logs.stream().anyMatch(log -> !log.unsaved().isEmpty())) {
-      OnlyCopies copies = new OnlyCopies(logs);
-      copies.files.forEach(copies::judge);
-      logs.forEach(copies::moveToStays);
+  /**
+   * Moves these files, and the links that would lead nowhere, to what stays of a host's logs.
+   *
+   * @param gone asks the host which of some paths have lost their content
+   */
+  static void keep(Map<RunAs, UndoLog> logs, BiFunction<RunAs, List<String>, List<String>> gone) {
+    if (logs.values().stream().anyMatch(log -> !log.stays().isEmpty())) {
+      OnlyCopies copies = new OnlyCopies(logs.values());
+      if (!copies.unsaved.isEmpty()) {
+        copies.files.forEach(copies::judge);
+      }
+      logs.forEach((as, log) -> copies.judgeSources(log, paths -> gone.apply(as, paths)));
+      logs.values().forEach(copies::moveToStays);
+    }
+  }
+
+  /** No log has what a command has removed. A replaced file returns, as after a build. */
+  private void judgeSources(UndoLog log, UnaryOperator<List<String>> gone) {
+    Set<String> sources = new TreeSet<>(log.copies().keySet());
+    files.forEach(file -> sources.remove(file.path()));
+    if (sources.isEmpty()) {
+      return;
+    }
+    Map<String, String> orphans = new HashMap<>();
+    for (String source : gone.apply(List.copyOf(sources))) {
+      log.copies().getOrDefault(source, Set.of()).forEach(copy -> orphans.put(copy, source));
+    }
+    for (FormerFile file : files) {
+      if (file.before().mode() == 0 && hasContentOfHost(file)) {
+        withParents(file.path())
+            .flatMap(path -> Stream.ofNullable(orphans.get(path)))
+            .findFirst()
+            .ifPresent(source -> keep(file.path(), "whose source " + source + " is gone"));
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -29,6 +30,7 @@ import java.util.TreeSet;
  *
  * @param stays describes what cannot be taken back
  * @param unsaved the paths among that whose former state is gone
+ * @param copies the paths that tasks have written from each path of the host
  * @param handlers markers by host
  * @param stillDue the markers of handlers that such changes have notified
  * @param recordLines what an undo adds to the host's record
@@ -37,6 +39,7 @@ public record UndoLog(
     List<Item> items,
     Set<String> stays,
     List<String> unsaved,
+    Map<String, Set<String>> copies,
     Map<String, Set<String>> handlers,
     Set<String> stillDue,
     String recordLines,
@@ -60,6 +63,9 @@ public record UndoLog(
    * depend.
    */
   static final String NEW_KEY = "key";
+
+  /** Likewise: the task has read the path that follows. */
+  static final String COPY_OF = "copy of";
 
   static final String BEFORE = "before";
   static final String EDITED = "edited";
@@ -105,6 +111,7 @@ public record UndoLog(
             new ArrayList<>(),
             new LinkedHashSet<>(),
             List.of(),
+            new TreeMap<>(),
             new HashMap<>(),
             new HashSet<>(),
             "",
@@ -158,7 +165,9 @@ public record UndoLog(
         case STILL_DUE -> log.stillDue.add(first);
         case RECORD -> recordLines.add(first);
         case WRITTEN -> {
-          if (words.size() > 3) {
+          if (words.size() > 4 && words.get(2).equals(COPY_OF)) {
+            log.copies.computeIfAbsent(words.get(4), _ -> new TreeSet<>()).add(words.get(3));
+          } else if (words.size() > 3) {
             irreplaceable.put(words.get(3), words.get(2));
           } else {
             written.add(first);
@@ -209,6 +218,7 @@ public record UndoLog(
           log.items,
           log.stays,
           paths.unsaved(),
+          log.copies,
           log.handlers,
           log.stillDue,
           String.join("", recordLines.reversed()),

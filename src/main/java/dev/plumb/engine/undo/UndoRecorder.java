@@ -395,6 +395,22 @@ public final class UndoRecorder {
             .ifPresent(kind -> log.add(UndoLog.WRITTEN, "", kind, write.path().value()));
       }
     }
+    for (PathUse source : call.footprint().paths()) {
+      if (source.access() == PathUse.Access.READS) {
+        scope.paths().stream()
+            .filter(
+                use ->
+                    use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.CREATES)
+            .forEach(
+                use ->
+                    log.add(
+                        UndoLog.WRITTEN,
+                        "",
+                        UndoLog.COPY_OF,
+                        use.path().value(),
+                        source.path().value()));
+      }
+    }
     if (call.spec() instanceof MakesOnlyCopy || (onlyWrites && applied.hasSecret(recorded))) {
       scope.paths().stream()
           .filter(
