@@ -83,6 +83,7 @@ cluster:
     base_image: debian:12.12
     jupyter_version: 7.6.3
     jupyter_packages: []
+    # jupyter_index_url: https://mirror.example.com/simple
     jupyter_memory: auto
 
     # Each host runs a container to which the notebook can log in: ssh ssh-node0
@@ -90,5 +91,7 @@ cluster:
 
     # A drop-in that overrides a unit of the cluster, or a further member of etcd, fails an apply. A drained node of the swarm is activated again.
     cluster_refuse_drop_ins: true
+    # A closed port between the hosts, or a source that fails, stops the first run before any change.
+    preflight_strict: true
     etcd_refuse_other_members: true
     swarm_availability: active

@@ -67,6 +67,7 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     ssh_containers: true
     container_log_megabytes: 10
     cluster_refuse_drop_ins: true
+    preflight_strict: true
     etcd_refuse_other_members: true
     swarm_availability: active
     # For the command that a run prints at its end.

@@ -14,6 +14,10 @@ FROM ${base_image}
 <@apt ["ca-certificates", "curl", "git", "openssh-client", "python3-pip", "python3-venv", "unzip"] + pip?then([], ["jupyter-notebook"])/>
 # Without a virtual environment, "%pip install" writes to ~/.local, and can also upgrade a package of the image there.
 ENV PIP_BREAK_SYSTEM_PACKAGES=1
+<#if (jupyter_index_url!"")?has_content>
+<#-- pip ignores an index with plain HTTP unless its host is trusted. -->
+ENV PIP_INDEX_URL=${quote(jupyter_index_url)}<#if jupyter_index_url?starts_with("http://")> PIP_TRUSTED_HOST=${quote(jupyter_index_url?split("/")[2]?replace(".*@", "", "r"))}</#if>
+</#if>
 <#if pip>
 # Saved kernels and scripts can name /opt/jupyter/bin/python.
 RUN pip install --no-cache-dir --ignore-installed ${words(["jupyter"] + jupyter_version?has_content?then(["notebook==" + jupyter_version], []))} \

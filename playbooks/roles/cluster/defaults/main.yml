@@ -84,6 +84,8 @@ jupyter_image: jupyter:latest
 jupyter_from: pip
 # With pip, the version of the package "notebook"; the latest if it is empty. A new project sets it.
 jupyter_version: ''
+# A package index instead of PyPI, for the image and for "%pip install": https://mirror.example.com/simple.
+jupyter_index_url: ''
 # More packages from the same source: [pandas, "scipy==1.15.3"] with pip, [python3-pandas] with debian.
 jupyter_packages: []
 # Packages of the distribution, whatever the source of Jupyter is: [ffmpeg, build-essential].

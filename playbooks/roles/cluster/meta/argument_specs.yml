@@ -25,6 +25,7 @@ argument_specs:
       jupyter_image: {type: str, description: "The name of the notebook's image."}
       jupyter_from: {type: str, choices: [pip, debian], description: "The source of Jupyter: PyPI, or the distribution's package."}
       jupyter_version: {type: str, description: "With pip, the version of the package notebook; the latest if it is empty."}
+      jupyter_index_url: {type: str, description: "A package index instead of PyPI, for the image and for pip in the notebook."}
       jupyter_packages: {type: list, elements: str, description: "More packages for the notebook, from the source of Jupyter."}
       jupyter_apt_packages: {type: list, elements: str, description: "Packages of the distribution in the notebook's image."}
       jupyter_memory: {type: int, also: [auto], description: "The notebook's memory in megabytes, with all its kernels. auto is nearly half of the smallest host's."}
@@ -397,6 +398,7 @@ argument_specs:
       preflight_packet_filter: {type: bool, description: "Whether to refuse hosts whose packet filter drops what no rule accepts."}
       preflight_network: {type: bool, description: "Whether to test the ports between the hosts, and to compare the ranges of containers with their networks."}
       preflight_sources: {type: bool, description: "Whether to test the sources of packages and images."}
+      preflight_strict: {type: bool, description: "Whether a finding about the network or the sources stops the first run. Otherwise it is a warning."}
       preflight_clocks_within: {type: duration, description: "The greatest difference between the hosts' clocks."}
       preflight_systems: {type: [list, str], description: "The operating systems that are accepted."}
       preflight_architectures: {type: [list, str], description: "The architectures that are accepted."}

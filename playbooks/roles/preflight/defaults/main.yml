@@ -7,13 +7,15 @@ preflight_packet_filter: true
 preflight_network: true
 # Whether to test apt's sources, the registries of images, and what the creation of images needs.
 preflight_sources: true
+# Whether the findings of these two stop the first run, as in a new project. Otherwise they are warnings.
+preflight_strict: false
 # Maximum difference between the clocks of the hosts, in seconds.
 preflight_clocks_within: 10
 
 preflight_address: ${cluster_own_address}
 preflight_public_address: <#if !cluster_allow_public??>warn<#elseif bool(cluster_allow_public)>allow<#else>refuse</#if>
 preflight_npm_url: ${http_proxy_registry?remove_ending("/")}/configurable-http-proxy
-preflight_pip_url: https://pypi.org/simple/jupyter/
+preflight_pip_url: ${jupyter_index_url?has_content?then(jupyter_index_url?remove_ending("/"), "https://pypi.org/simple")}/jupyter/
 preflight_debian_url: http://deb.debian.org/debian/dists/stable/InRelease
 preflight_alternative: >-
   ${preflight_swarm?then("To try another system, add it to preflight_systems.",

@@ -33,4 +33,6 @@
     creates: ${flatten(preflight_source_parts?map(part -> part.creates![]))}
     fetches: ${flatten(preflight_source_parts?map(part -> part.fetch![]))}
     docker_settings: ${(preflight_has.docker?? && bool(preflight_sources))?then(to_json(preflight_pull_settings), omit)}
+    checksums: ${preflight_sources}
+    strict: ${preflight_strict}
     cluster_files: [/etc/docker/plumb-swarm, /etc/systemd/system/docker.service.d/plumb.conf]

@@ -12,6 +12,11 @@ preflight_members: ${preflight_groups?filter(group -> group != "etcd" || (etcd_s
 preflight_pull_settings: >-
   ${items2dict(["registry-mirrors", "insecure-registries", "proxies", "http-proxy", "https-proxy"]
   ?filter(key -> docker_settings[key]??)?map(key -> {"key": key, "value": docker_settings[key]}))}
+# pip also accepts 7.6 and 7.*, which are not part of a file's name.
+preflight_pins_notebook: ${jupyter_version?string?matches(r"\d+[.]\d+[.]\d+") && preflight_pip_url?ends_with("/jupyter/")}
+preflight_uses_index: >-
+  ${preflight_has.docker?? && jupyter_from == "pip"
+  && (jupyter_index_url?has_content || base_image_source == "pull" && base_image?matches("(debian|ubuntu)(:.*)?"))}
 preflight_own_images: >-
   ${[ssh_image, jupyter_image] + container_images?filter(image -> image.build??)?map(image -> image.name!"")
   + (base_image_source == "pull")?then([], [base_image])}
@@ -59,8 +64,10 @@ preflight_all_parts:
   # Another base image may have its own mirrors.
   - if: ${preflight_has.docker?? && base_image_source == "pull" && base_image?matches("debian(:.*)?")}
     creates: {image: "${jupyter_image}", input: "${preflight_debian_url}"}
-  - if: ${preflight_has.docker?? && base_image_source == "pull" && base_image?matches("(debian|ubuntu)(:.*)?") && jupyter_from == "pip"}
+  - if: ${preflight_uses_index && !preflight_pins_notebook}
     creates: {image: "${jupyter_image}", input: "${preflight_pip_url}"}
+  - if: ${preflight_uses_index && preflight_pins_notebook}
+    creates: {image: "${jupyter_image}", input: '${preflight_pip_url?remove_ending("jupyter/")}notebook/', lists: "notebook-${jupyter_version}"}
 
   - if: ${preflight_has.docker?? && preflight_swarm}
     kernel: [vxlan]
@@ -83,8 +90,11 @@ preflight_all_parts:
     ports: ["${notebook_sync_port}"]
     installs: [rsync, socat]
     serves: {port: "${notebook_sync_port}", clients: [docker]}
+  # A disabled pool gives no addresses. One with the hosts' own is a way to turn off NAT towards them.
   - if: ${preflight_store}
-    ranges: '${[{"name": "container_cidr", "cidr": container_cidr}] + calico_pools?filter(pool -> pool.cidr??)?map(pool -> {"name": "calico_pools", "cidr": pool.cidr})}'
+    ranges: >-
+      ${[{"name": "container_cidr", "cidr": container_cidr}]
+      + calico_pools?filter(pool -> pool.cidr?? && !bool(pool.disabled!false))?map(pool -> {"name": "calico_pools", "cidr": pool.cidr})}
 
   # Calico uses the legacy tables of iptables, and its Felix exits if the filter of reverse paths is loose (2).
   - if: ${preflight_store && network_provider == "calico"}

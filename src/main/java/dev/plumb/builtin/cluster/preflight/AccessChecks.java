@@ -10,7 +10,8 @@ import java.util.TreeMap;
  * What the hosts cannot reach: each other, their sources, or their own networks from containers.
  *
  * @param problems reasons not to begin
- * @param warnings the same in a cluster that exists, whose repair must stay possible
+ * @param warnings the same in a cluster that exists, whose repair must stay possible; and without
+ *     "strict", because a cluster can come up in spite of each of them
  */
 record AccessChecks(PreflightFindings problems, PreflightFindings warnings) {
 
@@ -24,9 +25,9 @@ record AccessChecks(PreflightFindings problems, PreflightFindings warnings) {
     found.forEach(
         (host, is) -> {
           if (is.trials().rounds() < rounds) {
-            Probe<Trials> next = ports.probe(host, is.trials());
+            Probe<AccessResults> next = ports.probe(host, is.trials());
             if (is.trials().rounds() == 0) {
-              next = next.and(sources.probe(host, is), Trials::withSources);
+              next = next.and(sources.probe(host, is), AccessResults::withSources);
             }
             probes.put(host, next.map(is::with));
           }
@@ -42,8 +43,11 @@ record AccessChecks(PreflightFindings problems, PreflightFindings warnings) {
                 one ->
                     one.getValue()
                         .belongsToCluster(Objects.requireNonNull(specs.get(one.getKey()))));
-    PreflightFindings doubts = exists ? checks.warnings : checks.problems;
-    RangeChecks.report(specs, found, doubts, checks.warnings);
+    PreflightFindings doubts =
+        !exists && specs.values().stream().anyMatch(PreflightSpec::strict)
+            ? checks.problems
+            : checks.warnings;
+    RangeChecks.report(specs, found, exists, doubts, checks.warnings);
     new PortChecks(specs, found).report(doubts, checks.warnings);
     new SourceChecks(specs, found).report(doubts);
     return checks;

@@ -31,9 +31,9 @@ record ObservedHost(
     HostNetwork network,
     Set<String> missing,
     boolean hasClusterFile,
-    Trials trials) {
+    AccessResults trials) {
 
-  ObservedHost with(Trials more) {
+  ObservedHost with(AccessResults more) {
     return new ObservedHost(
         hostname,
         clock,

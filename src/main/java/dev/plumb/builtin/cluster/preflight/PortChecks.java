@@ -128,15 +128,16 @@ final class PortChecks {
   }
 
   /** Returns the probe of a host's next round. */
-  Probe<Trials> probe(HostName host, Trials before) {
-    Trials trials = before.nextRound();
+  Probe<AccessResults> probe(HostName host, AccessResults before) {
+    AccessResults trials = before.nextRound();
     if (!found.containsKey(host)) {
       return Probe.constant(trials);
     }
     if (before.rounds() % 2 == 1) {
       return sendDatagrams(host, trials, udpPorts.get(before.rounds() / 2));
     }
-    Probe<Trials> first = before.rounds() == 0 ? connect(host, trials) : Probe.constant(trials);
+    Probe<AccessResults> first =
+        before.rounds() == 0 ? connect(host, trials) : Probe.constant(trials);
     return ways(waysTo, host, Protocol.UDP).isEmpty()
         ? first
         : first.and(
@@ -147,34 +148,52 @@ final class PortChecks {
                         ended.out().strip().matches("\\d{1,18}")
                             ? Long.parseLong(ended.out().strip())
                             : -1L)),
-            Trials::withCount);
+            AccessResults::withCount);
   }
 
-  private Probe<Trials> connect(HostName host, Trials trials) {
+  private Probe<AccessResults> connect(HostName host, AccessResults trials) {
     List<String> words = new ArrayList<>();
     ways(waysFrom, host, Protocol.TCP).forEach(way -> words.add("tcp " + way.target()));
     neighbours(host).forEach(other -> words.add("route " + address(other)));
+    sizedWay(host).ifPresent(way -> words.add("size " + way.address()));
     return words.isEmpty()
         ? Probe.constant(trials)
         : Probe.of(send(words).concurrent(), ended -> Reading.of(readConnections(trials, ended)));
   }
 
-  private static Trials readConnections(Trials trials, Exec.Exited ended) {
+  /** Returns the way to the next host, if one of both is new: a ring passes each host twice. */
+  private Optional<Way> sizedWay(HostName host) {
+    List<Way> ways = ways(waysFrom, host, Protocol.TCP);
+    return ways.stream()
+        .filter(way -> way.to().compareTo(host) > 0)
+        .findFirst()
+        .or(() -> ways.stream().findFirst())
+        .filter(way -> isNew(host) || isNew(way.to()));
+  }
+
+  private boolean isNew(HostName host) {
+    return !is(host, found).belongsToCluster(spec(host));
+  }
+
+  private static AccessResults readConnections(AccessResults trials, Exec.Exited ended) {
     Map<String, String> closed = new TreeMap<>();
     List<String> routed = new ArrayList<>();
+    Map<String, String> lost = new TreeMap<>();
     for (String line : ended.out().lines().toList()) {
       String[] words = line.split(" ", 4);
-      if (words[0].equals("closed")) {
-        closed.put(words[1] + " " + words[2], words[3]);
-      } else {
-        routed.add(words[1]);
+      switch (words[0]) {
+        case "closed" -> closed.put(words[1] + " " + words[2], words[3]);
+        case "lost" -> lost.put(words[1], words[2]);
+        default -> routed.add(words[1]);
       }
     }
     return unlessFailed(
-        new Trials(trials.rounds(), closed, routed, Map.of(), List.of(), Optional.empty()), ended);
+        new AccessResults(
+            trials.rounds(), closed, routed, lost, Map.of(), List.of(), Optional.empty()),
+        ended);
   }
 
-  private Probe<Trials> sendDatagrams(HostName host, Trials trials, int port) {
+  private Probe<AccessResults> sendDatagrams(HostName host, AccessResults trials, int port) {
     List<String> words =
         ways(waysFrom, host, Protocol.UDP).stream()
             .filter(way -> way.port() == port)
@@ -189,7 +208,7 @@ final class PortChecks {
     return SEND.command(words.toArray(String[]::new));
   }
 
-  private static Trials unlessFailed(Trials trials, Exec.Exited ended) {
+  private static AccessResults unlessFailed(AccessResults trials, Exec.Exited ended) {
     return ended.succeeded()
         ? trials
         : trials.failed(ended.err().lines().findFirst().orElse("status " + ended.status()));
@@ -203,6 +222,7 @@ final class PortChecks {
               .ifPresent(
                   why -> warnings.add(host, "its ways to the other hosts were not tested: " + why));
           reportConnections(host, problems);
+          sizedWay(host).ifPresent(way -> reportSize(way, warnings));
           for (int i = 0; i + 1 < is.trials().strayDatagrams().size(); i++) {
             reportDatagrams(host, is.trials().strayDatagrams(), i, problems);
           }
@@ -216,6 +236,18 @@ final class PortChecks {
                     .formatted(String.join(", ", routed)));
           }
         });
+  }
+
+  /** Only a warning: a filter may drop large pings and nothing else. */
+  private void reportSize(Way way, PreflightFindings warnings) {
+    String size = is(way.from(), found).trials().lostSizes().get(way.address());
+    if (size != null) {
+      warnings.add(
+          way.from(),
+          ("packets of %s bytes get lost between it and %s (%s), but small ones pass, so transfers"
+                  + " can hang. Give the hosts' interfaces the MTU of the provider's network.")
+              .formatted(size, way.to(), way.address()));
+    }
   }
 
   private void reportConnections(HostName to, PreflightFindings problems) {

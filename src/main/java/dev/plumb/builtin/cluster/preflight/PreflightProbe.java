@@ -124,7 +124,7 @@ final class PreflightProbe {
                 new HostNetwork(links, listening, admitted),
                 missing,
                 one.containsKey("marked"),
-                Trials.NONE))
+                AccessResults.NONE))
         : Reading.unreadable("The host printed an invalid time: " + clock);
   }
 

@@ -149,14 +149,29 @@ record PreflightSpec(
         @Canonical.Added
         List<Creation> creates,
     @Arg(
-            doc = "Like downloads, but only a warning in a cluster that exists.",
+            doc = "Like downloads, but subject to the argument strict.",
             example = "[{url: 'https://example.org/key', dest: /etc/key}]")
         @Canonical.Added
         List<Download> fetches,
     @Arg(
             doc =
-                "Paths that show that the cluster exists, as does a running unit of the argument ports. The problems"
-                    + " of serves, without_router, ranges, installs, pulls, creates and fetches are then warnings.",
+                "Whether one host that lacks a file of downloads reads it, to compare its checksum.",
+            example = "true",
+            defaultValue = "false")
+        @Canonical.Added
+        boolean checksums,
+    @Arg(
+            doc =
+                "Whether the problems of serves, without_router, ranges, installs, pulls, creates, fetches and"
+                    + " checksums stop the first run of a cluster. Otherwise they are warnings.",
+            example = "true",
+            defaultValue = "false")
+        @Canonical.Added
+        boolean strict,
+    @Arg(
+            doc =
+                "Paths that show that the cluster exists, as does a running unit of the argument ports. The argument"
+                    + " strict then has no effect.",
             example = "[/etc/docker/plumb-swarm]")
         @Canonical.Added
         List<RemotePath> clusterFiles) {
@@ -181,14 +196,16 @@ record PreflightSpec(
       @Arg(
               doc =
                   "Whether a swarm takes its networks from it. Only its first /24 must then be apart from the"
-                      + " earlier ranges, and the address of a host in it is a warning.")
+                      + " earlier ranges, and the address of a host in it is a warning. It is ignored in a cluster that exists.")
           boolean swarmPool) {}
 
   /** An image that one host creates. */
   record Creation(
       @Arg(doc = "The image.", example = "'base:latest'") String image,
       @Arg(doc = "A path on the host, or a URL that the build reads.", example = "/srv/base.tar")
-          String input) {}
+          String input,
+      @Arg(doc = "A string that the page at that URL must contain.", example = "notebook-7.6.3")
+          Optional<String> lists) {}
 
   enum PublicAddress {
     ALLOW,

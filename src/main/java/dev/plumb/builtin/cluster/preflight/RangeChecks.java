@@ -25,6 +25,7 @@ final class RangeChecks {
   static void report(
       Map<HostName, PreflightSpec> specs,
       Map<HostName, ObservedHost> found,
+      boolean exists,
       PreflightFindings problems,
       PreflightFindings warnings) {
     // The module that creates a range rejects an invalid one.
@@ -32,6 +33,8 @@ final class RangeChecks {
     new TreeMap<>(specs)
         .values().stream()
             .flatMap(spec -> spec.ranges().stream())
+            // A swarm keeps the pool with which it was founded.
+            .filter(range -> !(exists && range.swarmPool()))
             .forEach(range -> parse(range.cidr()).ifPresent(cidr -> ranges.put(range, cidr)));
     List<Map.Entry<Range, IpNetwork>> earlier = new ArrayList<>();
     ranges.forEach(

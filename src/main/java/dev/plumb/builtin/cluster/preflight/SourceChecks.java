@@ -9,14 +9,15 @@ import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Tests the sources of what the hosts lack: "apt -", "image NAME", "url URL" and "input URL", which
- * the creation of an image needs.
+ * Tests the sources of what the hosts lack: "apt -", "image NAME", "url URL", "digest URL" and
+ * "input URL", which the creation of an image needs.
  */
 final class SourceChecks {
 
@@ -26,6 +27,8 @@ final class SourceChecks {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static final String DOCKER_HUB = "registry-1.docker.io";
+
+  private static final String CHECKSUM = "(md5|sha1|sha256|sha512):\\p{XDigit}+";
 
   private final Map<HostName, PreflightSpec> specs;
   private final SortedMap<HostName, ObservedHost> found;
@@ -57,13 +60,19 @@ final class SourceChecks {
         words.addAll(List.of("url", file.url()));
       }
     }
+    for (Download file : spec.downloads().stream().distinct().toList()) {
+      String checksum = file.checksum().orElse("").toLowerCase(Locale.ROOT);
+      if (spec.checksums() && checksum.matches(CHECKSUM) && isFirstToNeed(host, file.url())) {
+        words.addAll(List.of("digest", file.url(), checksum));
+      }
+    }
     for (Creation creation : spec.creates()) {
       // One host that has the image gives it to the others.
       if (is.lacks("image", creation.image())
           && creators(creation).values().stream()
               .allMatch(one -> one.lacks("image", creation.image()))
           && !isReported(is, creation.input())) {
-        words.addAll(List.of("input", creation.input()));
+        words.addAll(List.of("input", creation.input(), creation.lists().orElse("")));
       }
     }
     return words.isEmpty()
@@ -76,6 +85,14 @@ final class SourceChecks {
                     .withTimeout(TIMEOUT)
                     .unshared())
             .flatMap(SourceChecks::read);
+  }
+
+  private boolean isFirstToNeed(HostName host, String url) {
+    return found.entrySet().stream()
+        .filter(one -> one.getValue().lacks("download", url))
+        .findFirst()
+        .filter(first -> first.getKey().equals(host))
+        .isPresent();
   }
 
   /** Returns whether a download from the same server has failed already. */
@@ -150,14 +167,14 @@ final class SourceChecks {
       case "url" ->
           "%s is needed but cannot be reached: %s. Make it reachable or set another URL."
               .formatted(name, error);
+      case "digest" -> "%s %s. Correct the URL or its checksum.".formatted(name, error);
       default ->
           spec(host).creates().stream()
               .filter(creation -> creation.input().equals(name) && failsOnCreator(creation))
               .findFirst()
               .map(
                   creation ->
-                      "the image %s needs %s, which cannot be read: %s."
-                          .formatted(creation.image(), name, error))
+                      "the image %s needs %s, which %s.".formatted(creation.image(), name, error))
               .orElse("");
     };
   }

@@ -120,7 +120,8 @@ dockerd=
 while [ $# -gt 0 ]; do
   case $1 in
     download)
-      have "$3" "$4" "$5" || said=$(answers "$2" 2>&1) || echo "unreachable $2 $(echo "$said" | tr '\n' ' ')"
+      have "$3" "$4" "$5" || { said=$(answers "$2" 2>&1) && echo "missing download $2"; } ||
+        echo "unreachable $2 $(echo "$said" | sed '/^More details/,$d' | tr '\n' ' ')"
       shift 5 ;;
     fetch) have "$3" "$4" "$5" || echo "missing file $2"; shift 5 ;;
     program) command -v "$2" >/dev/null || echo "missing program $2"; shift 2 ;;

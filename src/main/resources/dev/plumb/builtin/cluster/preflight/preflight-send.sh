@@ -1,14 +1,29 @@
 # title: test the ways to the other hosts
-# Each argument is "tcp ADDRESS PORT", "udp ADDRESS PORT COUNT" or "route ADDRESS".
-# Prints "closed ADDRESS PORT ERROR" and "routed ADDRESS". Every Debian and Ubuntu has this much of Perl.
+# Each argument is "tcp ADDRESS PORT", "udp ADDRESS PORT COUNT", "route ADDRESS" or "size ADDRESS".
+# Prints "closed ADDRESS PORT ERROR", "routed ADDRESS" and "lost ADDRESS BYTES". Every Debian and Ubuntu has this much of Perl.
 #
 # No program that listens sees a connection: TCP_DEFER_ACCEPT holds back the last packet of the
 # handshake, and a reset follows. A filter that rejects by ICMP has the same error as a port without
 # a program, but only its error is in the socket's queue (IP_RECVERR is 11, IPV6_RECVERR 25).
 
 PATH=$PATH:/usr/sbin:/sbin
+mtu() {
+  route=$(ip -o route get "$1") || return
+  case $route in
+    *' mtu '*) route=${route#* mtu } route=${route#lock }; echo "${route%% *}" ;;
+    *) route=${route#* dev }; cat "/sys/class/net/${route%% *}/mtu" ;;
+  esac
+}
+answered() { ping -n -c 1 -i 0.2 -w 2 "$@" >/dev/null; }
+# A router that reports a smaller size changes the route's, and then nothing is lost.
+size() {
+  case $1 in *:*) headers=48 ;; *) headers=28 ;; esac
+  bytes=$(mtu "$1") && answered "$1" && ! answered -M 'do' -s $((bytes - headers)) "$1" &&
+    [ "$(mtu "$1")" = "$bytes" ] && answered "$1" && echo "lost $1 $bytes"
+} 2>/dev/null
 for way; do
   case $way in
+    size\ *) size "${way#* }" ;;
     route\ *) case $(ip route get "${way#* }" 2>/dev/null) in *' via '*) echo "routed ${way#* }" ;; esac ;;
   esac
 done

@@ -20,8 +20,20 @@ updates() {
 # A build has the proxies of docker's client, and not those of the login.
 input() {
   case $1 in
-    /*) [ -e "$1" ] || report "input $1" 'it does not exist' ;;
-    *) has_docker_file '"proxies"' || said=$(export no_proxy='*'; answers "$1" 2>&1) || report "input $1" "$said" ;;
+    /*) [ -e "$1" ] || report "input $1" 'cannot be read: it does not exist'; return ;;
+  esac
+  ! has_docker_file '"proxies"' || return
+  said=$(export no_proxy='*'; answers "$1" 2>&1) || { report "input $1" "cannot be read: ${said:-no answer}"; return; }
+  [ -n "$2" ] && page=$(curl -fsL --noproxy '*' --max-time 30 --url "$1" 2>/dev/null) || return
+  case $page in *"$2"*) ;; *) report "input $1" "does not list $2" ;; esac
+}
+
+# Keeps nothing. A transfer that fails shows nothing about the file.
+digest() {
+  sum=$({ { curl -fsL --connect-timeout 10 --max-time 120 --url "$1" || echo failed >&3; } | "${2%%:*}sum"; } 3>&1 2>/dev/null) || return
+  case $sum in
+    *failed* | "${2#*:} "*) ;;
+    *) report "digest $1" "has the digest ${2%%:*}:${sum%% *}, but must have $2" ;;
   esac
 }
 
@@ -30,7 +42,8 @@ while [ $# -gt 0 ]; do
   case $1 in
     apt) updates; shift ;;
     url) said=$(answers "$2" 2>&1) || report "url $2" "$said"; shift 2 ;;
-    input) input "$2"; shift 2 ;;
+    digest) digest "$2" "$3"; shift 3 ;;
+    input) input "$2" "$3"; shift 3 ;;
     image)
       # One timeout for each registry is enough.
       case "$silent " in *" $3 "*) ;; *)

@@ -24,6 +24,7 @@ class AccessChecksTest {
   private final Map<HostName, PreflightSpec> specs = new TreeMap<>();
   private final Map<HostName, ObservedHost> found = new TreeMap<>();
   private final List<String> asked = new ArrayList<>();
+  private boolean strict = true;
 
   /** Adds a host with the address 10.0.0.N, which prints these further lines. */
   private void host(int number, String args, String... lines) {
@@ -31,7 +32,9 @@ class AccessChecksTest {
     specs.put(
         name,
         ClusterHarness.of(new PreflightModule())
-            .read("address: 10.0.0.%d\ngroups: [docker]\n%s".formatted(number, args)));
+            .read(
+                "address: 10.0.0.%d\ngroups: [docker]\nstrict: %s\n%s"
+                    .formatted(number, strict, args)));
     String output =
         "clock 1\naddress 10.0.0.%d\nlink eth0 10.0.0.%1$d/16\n%s"
             .formatted(number, String.join("\n", lines));
@@ -110,6 +113,72 @@ class AccessChecksTest {
   }
 
   @Test
+  void onlyWarnsUnlessItIsStrict() {
+    strict = false;
+    String args =
+        """
+        serves: [{port: 22000, clients: [docker]}]
+        pulls: ['redis:7']
+        ranges: [{name: calico_pools, cidr: 10.0.0.0/8}]""";
+    host(1, args, "missing image redis:7");
+    host(2, args);
+
+    AccessChecks checks =
+        run(
+            (_, question) ->
+                question.contains("redis:7")
+                    ? "image redis:7\tno"
+                    : "closed 10.0.0.2 22000 no answer");
+
+    assertThat(checks.problems().lines()).isEmpty();
+    assertThat(checks.warnings().lines()).hasSize(3);
+  }
+
+  @Test
+  void warnsOfLargePacketsThatGetLostOnTheWayToANewHost() {
+    String args = "serves: [{port: 2380, clients: [docker]}]";
+    host(1, args, "marked yes");
+    host(2, args, "marked yes");
+    host(3, args);
+
+    AccessChecks checks = run((is, _) -> is.has("10.0.0.2") ? "lost 10.0.0.3 1500" : "");
+
+    assertThat(asked).filteredOn(question -> question.contains("size 10.0.0.")).hasSize(2);
+    assertThat(checks.warnings().lines())
+        .containsExactly(
+            "node2: packets of 1500 bytes get lost between it and node3 (10.0.0.3), but small ones pass, so"
+                + " transfers can hang. Give the hosts' interfaces the MTU of the provider's network.");
+  }
+
+  @Test
+  void comparesTheChecksumOfADownloadOnOneHostThatLacksIt() {
+    String args =
+        "checksums: true\ndownloads: [{url: 'file:///tool', dest: /tool, checksum: 'sha1:AB'}]";
+    host(1, args);
+    host(2, args, "missing download file:///tool");
+    host(3, args, "missing download file:///tool");
+
+    run();
+
+    assertThat(asked)
+        .singleElement()
+        .asString()
+        .startsWith("node2")
+        .contains("file:///tool", "sha1:ab");
+  }
+
+  @Test
+  void ignoresThePoolOfASwarmThatExists() {
+    String args = "ranges: [{name: swarm_address_pool, cidr: 10.0.0.0/24, swarm_pool: true}]";
+
+    host(1, args);
+    assertThat(run().warnings().lines()).hasSize(1);
+
+    host(1, args, "marked yes");
+    assertThat(run().warnings().lines()).isEmpty();
+  }
+
+  @Test
   void namesAHostBehindARouter() {
     host(1, "without_router: docker");
     host(2, "");
@@ -138,7 +207,9 @@ class AccessChecksTest {
     host(2, args, "missing image base:1");
 
     AccessChecks checks =
-        run((is, _) -> is.has("10.0.0.1") ? "" : "input /srv/base\tit does not exist");
+        run(
+            (is, _) ->
+                is.has("10.0.0.1") ? "" : "input /srv/base\tcannot be read: it does not exist");
 
     assertThat(asked).hasSize(2);
     assertThat(checks.problems().lines()).isEmpty();

@@ -33,6 +33,6 @@ final class Observed {
         new HostNetwork(List.of(), Set.of(), List.of()),
         Set.of(),
         false,
-        Trials.NONE);
+        AccessResults.NONE);
   }
 }

@@ -6,6 +6,7 @@ import dev.plumb.cli.InProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,38 @@ class PreflightRoleTest {
     assertThat(value(folder, stack, "preflight_systems")).contains("<" + systems + ">");
   }
 
-  private static String value(Path folder, String stack, String list) throws IOException {
+  @Test
+  void leavesOutADisabledPool(@TempDir Path folder) throws IOException {
+    String ranges = "flatten(preflight_parts?map(part -> part.ranges![]))?map(range -> range.cidr)";
+    String pools = "calico_pools: [{cidr: 10.0.0.0/24, disabled: true}, {cidr: 10.1.0.0/24}]";
+
+    assertThat(value(folder, "mesos", ranges, pools)).contains("<192.0.2.0/24 10.1.0.0/24>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "7.6.3, notebook/ notebook-7.6.3",
+    "7.6, jupyter/ -",
+    "7.*, jupyter/ -",
+    "'', jupyter/ -"
+  })
+  void looksForAnExactVersionInTheIndex(String version, String page, @TempDir Path folder)
+      throws IOException {
+    String inputs =
+        "flatten(preflight_parts?map(part -> part.creates![]))?map(one -> one.input + \" \" + (one.lists!\"-\"))";
+
+    assertThat(
+            value(
+                folder,
+                "swarm",
+                inputs,
+                "jupyter_index_url: 'http://mirror.test/simple/'",
+                "jupyter_version: '" + version + "'"))
+        .contains("<http://mirror.test/simple/" + page + ">");
+  }
+
+  private static String value(Path folder, String stack, String list, String... settings)
+      throws IOException {
     Files.createSymbolicLink(folder.resolve("roles"), Path.of("playbooks/roles").toAbsolutePath());
     Files.writeString(
         folder.resolve("site.yml"),
@@ -39,7 +71,8 @@ class PreflightRoleTest {
             .formatted(list));
     Files.writeString(
         folder.resolve("hosts.yml"),
-        "docker: {hosts: {a: {ansible_host: 10.0.0.1, ansible_connection: local}}}");
+        "docker: {hosts: {a: {ansible_host: 10.0.0.1, ansible_connection: local}}, vars: {%s}}"
+            .formatted(String.join(", ", settings)));
     String variables = "{\"stack\": \"%s\", \"preflight_groups\": [\"docker\"]}".formatted(stack);
 
     return InProcess.output(folder, "check", "-i", folder + "/hosts.yml", "-e", variables);

@@ -70,6 +70,7 @@
     # The notebook's version, and more packages from PyPI. templates/jupyter/Dockerfile.ftl takes lines of your own.
     jupyter_version: 7.6.3
     jupyter_packages: []
+    # jupyter_index_url: https://mirror.example.com/simple
     # Further images, for example [{name: "redis:7"}, {name: "app:latest", build: {template: app/Dockerfile.ftl}}].
     container_images: []
 @mesos
@@ -126,3 +127,5 @@
     cluster_allow_public: false
     # A drop-in that overrides a unit of the cluster fails an apply.
     cluster_refuse_drop_ins: true
+    # A closed port between the hosts, or a source that fails, stops the first run before any change.
+    preflight_strict: true
