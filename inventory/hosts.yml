@@ -75,6 +75,9 @@ cluster:
     http_proxy_tls: true
     # http_proxy_tls_certificate: /path/to/fullchain.pem
     # http_proxy_tls_key: /path/to/key.pem
+    # The port is meant for everybody: plumb status tries it, and playbooks/firewall.yml leaves it open, like the ways between the hosts.
+    http_proxy_public: true
+    firewall_admit_cluster: true
 
     # Each container keeps three log files of this size.
     container_log_megabytes: 10
@@ -95,3 +98,7 @@ cluster:
     preflight_strict: true
     etcd_refuse_other_members: true
     swarm_availability: active
+    # Flags that somebody adds to a daemon, routes that are not declared, and a pulled image that differs between hosts are repaired.
+    cluster_repair_flags: true
+    http_proxy_exclusive: true
+    container_images_identical: true

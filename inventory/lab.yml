@@ -79,6 +79,10 @@ cluster:
     container_log_megabytes: 10
     cluster_refuse_drop_ins: true
     preflight_strict: true
+    cluster_repair_flags: true
+    http_proxy_exclusive: true
+    http_proxy_public: true
+    container_images_identical: true
     etcd_refuse_other_members: true
     swarm_availability: active
     # For the command that a run prints at its end.

@@ -17,6 +17,8 @@ http_proxy_tls: false
 # Your own certificate and its key: PEM files on the control machine. Without them, a CA of the cluster issues the certificates.
 http_proxy_tls_certificate: ''
 http_proxy_tls_key: ''
+# Whether their port is meant to be open to everybody, as in a new project. `plumb status` then requires an answer, and firewall.yml admits it.
+http_proxy_public: false
 
 # How many megabytes of a container's output are kept in each of three files; 0 sets no limit.
 container_log_megabytes: 0
@@ -33,6 +35,8 @@ ssh_containers: false
 cluster_accepted_drop_ins: []
 # Whether another such drop-in is a difference that fails an apply on its host. Otherwise each run warns of it.
 cluster_refuse_drop_ins: false
+# Whether an apply disables flags that somebody has given a daemon of the cluster in another file, and restarts it. Otherwise each run warns.
+cluster_repair_flags: false
 # Whether etcd, ZooKeeper and the Mesos masters may have an even number of members, which tolerates no more failures than one fewer.
 cluster_allow_even: false
 

@@ -17,6 +17,7 @@ argument_specs:
       cluster_random_ports: {type: list, description: "The closed ranges of ports that programs choose at random."}
       cluster_accepted_drop_ins: {type: [list, str], description: "The paths of drop-ins that may override settings of the cluster's units."}
       cluster_refuse_drop_ins: {type: bool, description: "Whether another such drop-in fails an apply on its host. Otherwise each run warns of it."}
+      cluster_repair_flags: {type: bool, description: "Whether an apply disables flags that a daemon has from another file, and restarts it. Otherwise each run warns of them."}
       plumb_isolate_failures: {type: bool, description: "Whether the other hosts continue when a task that plans for all fails on one."}
 
       # ---- The notebook
@@ -55,6 +56,7 @@ argument_specs:
       container_user: {type: str, description: "The user in the images."}
       container_log_megabytes: {type: int, description: "The size of each of a container's three log files; 0 sets no limit."}
       container_log_keep_limit: {type: bool, description: "Whether that limit also holds beside other log-opts in docker_settings."}
+      container_images_identical: {type: bool, description: "Whether a host gets the others' copy of a pulled image if its own differs. Otherwise each run warns of that."}
       container_images:
         type: list
         elements: dict
@@ -82,7 +84,8 @@ argument_specs:
       http_proxy_token: {type: str, description: "The token of that API; generated if it is empty."}
       http_proxy_default_target: {type: str, description: "The target of requests without a route."}
       http_proxy_routes: {type: dict, description: "More routes: the URL of a target by path prefix."}
-      http_proxy_exclusive: {type: bool, description: "Whether to remove routes that are not declared."}
+      http_proxy_exclusive: {type: bool, description: "Whether to remove routes that are not declared. Unless the inventory sets it, each run warns of them."}
+      http_proxy_public: {type: bool, description: "Whether the proxies' port is meant to be open to everybody. plumb status then requires an answer, and firewall.yml admits the port."}
       http_proxy_tls: {type: bool, description: "Whether the proxies serve HTTPS instead of HTTP."}
       http_proxy_tls_certificate: {type: str, description: "Your own certificate, a PEM file on the control machine. Without it, the cluster's CA issues one."}
       http_proxy_tls_key: {type: str, description: "Its key, a PEM file without a password."}
@@ -366,6 +369,7 @@ argument_specs:
       firewall_drop_macs: {type: list, elements: str, description: "MAC addresses whose packets are dropped."}
       firewall_no_ping: {type: list, elements: str, description: "Addresses or networks whose pings are dropped."}
       firewall_http_only: {type: bool, description: "Whether to drop all packets but those of HTTP and SSH."}
+      firewall_admit_cluster: {type: [bool, str], description: "Whether the cluster's hosts still reach each other then. With auto, they do on a host that has a part of the cluster."}
       firewall_http_ports: {type: [list, str], description: "The ports of HTTP."}
       firewall_ssh_port: {type: str, description: "The port of SSH."}
       firewall_managed_from: {type: list, elements: str, description: "The addresses or networks that reach it."}

@@ -1,15 +1,75 @@
 #!/bin/sh
-# usage: SERVICE
-# Prints "PATH sets KEY". Most lists only grow, unless a drop-in empties them. Drop-ins that systemd has not loaded yet count too.
-own=/etc/systemd/system/$1.service
-[ -f "$own" ] || exit 0
-loaded=$(systemctl show --property=DropInPaths --value -- "$1.service") || exit
-# shellcheck disable=SC2086 # systemd separates the paths by spaces.
-for file in $(printf '%s\n' $loaded "$own".d/*.conf "/run/systemd/system/$1.service.d"/*.conf | sort -u); do
-  [ ! -f "$file" ] || awk -F '[ \t]*=[ \t]*' '
+# usage: SERVICE [VARIABLES [packaged]]    VARIABLES is a pattern for the start of the names that the daemon reads as flags
+# Prints "PATH sets KEY", "PATH adds NAME" and "the process has WORD". A line ends with "and a place for data" if its file has such a flag.
+unit=$1.service own=/etc/systemd/system/$1.service
+export variables="$2" packaged="$3"
+show() { systemctl show --property="$1" --value -- "$unit"; }
+
+# Arguments: the file of the unit, and another one. Most lists only grow, unless a drop-in empties them.
+compare() {
+  awk '
+    function variable(text) {
+      if (ENVIRON["variables"] == "" || !match(" " text, "[ \t\"\047](" ENVIRON["variables"] ")[A-Z0-9_]*=[\"\047]? *[^ \"\047]")) return ""
+      text = substr(text, RSTART)
+      return substr(text, 1, index(text, "=") - 1)
+    }
+    function has_variable(file, line, found) {
+      sub(/^-/, "", file)
+      while ((getline line <file) > 0) if (line !~ /^[ \t]*[#;]/ && variable(line) != "") found = 1
+      close(file)
+      return found
+    }
+    function add(text) { if (!seen[text]++) all[++count] = FILENAME " " text }
     { sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "") }
-    !/^[A-Za-z]+[ \t]*=/ || $1 == "Description" { next }
-    NR == FNR { declared[$1]; same[$0]; next }
-    $2 != "" && $1 ~ /^(After|Before|Wants|WantedBy|Documentation|Environment|ExecStartPre|Condition.*)$/ { next }
-    ($1 in declared) && !($0 in same) && !seen[$1]++ { print FILENAME " sets " $1 }' "$own" "$file" || exit
+    /^[#;]/ { next }
+    /\\$/ { begun = begun substr($0, 1, length($0) - 1) " "; next }
+    { line = begun $0; begun = "" }
+    !match(line, /^[A-Za-z0-9_]+[ \t]*=[ \t]*/) { next }
+    { value = substr(line, RLENGTH + 1); key = line; sub(/[ \t]*=.*/, "", key) }
+    NR == FNR { if (key != "Description" && (!ENVIRON["packaged"] || key == "ExecStart")) declared[key]; same[line]; next }
+    line ~ /[ "\047=](--(data-root|graph|storage-driver|userns-remap|config-file|data-dir|work_dir)|-[gs])[ =]|(DATA|WORK)_DIR=/ { data = " and a place for data" }
+    key ~ /^[A-Z0-9_]+$/ { if (variable(key "=" value) == key) add("adds " key); next }
+    key == "Environment" && variable(value) != "" { add("adds " variable(value)) }
+    key == "EnvironmentFile" && !(key in declared) && !(line in same) && has_variable(value) { add("adds " key) }
+    value != "" && key ~ /^(After|Before|Wants|WantedBy|Documentation|Environment|ExecStartPre|Condition.*)$/ { next }
+    (key in declared) && !(line in same) { add("sets " key) }
+    END { for (i = 1; i <= count; i++) print all[i] (all[i] ~ / sets ExecStart$| adds / ? data : "") }' "$@"
+}
+
+# A process keeps its flags after their file is gone. A restart that is due anyway explains any difference.
+compare_process() {
+  pid=$(show MainPID) || exit
+  [ "$pid" != 0 ] && [ -r "/proc/$pid/environ" ] && [ "$(cat "/run/$unit.outdated" 2>/dev/null)" != "$pid" ] || return 0
+  ! LC_ALL=C sha256sum -c "/run/$unit.sha256" 2>/dev/null | grep -q ': FAILED' || return 0
+  declared=$(show ExecStart | sed -n '1s/.* argv\[\]=\(.*\) ; ignore_errors=.*/\1/p')
+  program=${declared%% *} running=" $(tr '\0' ' ' <"/proc/$pid/cmdline")"
+  # shellcheck disable=SC2016 # systemd expands these variables.
+  pattern=$(printf '%s \n' "$declared" | sed 's/[][*?\\]/\\&/g; s/ \$[A-Za-z_][A-Za-z0-9_]*/*/g; s/\${[^}]*}/*/g')
+  # An interpreter can come first. A wrapper that has become another program proves nothing.
+  case $running in *" $program "*)
+    # shellcheck disable=SC2254 # It is a pattern.
+    case "$program ${running#*" $program "}" in $pattern) ;; *) echo 'the process has other arguments than its unit' ;; esac ;;
+  esac
+  known=$(show Environment | tr ' ' '\n' | tr -d "\"'" && show EnvironmentFiles | while read -r file _; do cat -- "$file" 2>/dev/null; done)
+  for name in $(tr '\0' '\n' <"/proc/$pid/environ" | grep -Eo "^($variables)[A-Z0-9_]*=" | tr -d =); do
+    printf '%s\n' "$known" | grep -q "^[[:space:]]*$name=" || echo "the process has $name"
+  done
+}
+
+others=
+if [ -n "$packaged" ]; then
+  own=$(show FragmentPath) || exit
+  if [ -f "/lib/systemd/system/$unit" ]; then
+    own=/lib/systemd/system/$unit others=/etc/systemd/system/$unit
+    others="$others $(sed -n 's/^EnvironmentFile=-\{0,1\}//p' "$own")"
+  fi
+fi
+[ -f "$own" ] || exit 0
+loaded=$(show DropInPaths) || exit
+# Drop-ins that systemd has not loaded yet count too.
+# shellcheck disable=SC2086 # systemd separates the paths by spaces.
+for file in $(printf '%s\n' $others $loaded "/etc/systemd/system/$unit.d"/*.conf "/run/systemd/system/$unit.d"/*.conf | sort -u); do
+  [ ! -f "$file" ] || compare "$own" "$file" || exit
 done
+# The module docker_daemon compares the process of dockerd.
+[ -z "$variables" ] || [ -n "$packaged" ] || compare_process

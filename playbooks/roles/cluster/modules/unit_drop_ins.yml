@@ -1,4 +1,4 @@
-doc: Reports a drop-in that overrides a setting of a unit's own file. It changes no drop-in.
+doc: Reports what overrides a setting of a unit's own file, or gives its daemon other flags. With repair, it disables such flags.
 args:
   name:
     doc: The service, whose file is in /etc/systemd/system.
@@ -9,28 +9,54 @@ args:
   accepted:
     type: list
     default: []
-    doc: The paths of drop-ins that may do so.
+    doc: The paths of files that may do so.
     example: "[/etc/systemd/system/http-proxy.service.d/override.conf]"
   refuse:
     type: bool
     default: false
-    doc: Whether another one fails the task. Otherwise it causes a warning.
+    doc: Whether another drop-in that overrides a setting fails the task. Otherwise it causes a warning.
+    example: true
+  variables:
+    default: ''
+    doc: A regular expression for the start of the environment variables that the daemon reads as flags.
+    example: MESOS_
+  packaged:
+    type: bool
+    default: false
+    doc: Whether the unit comes from a package. Only its command line is compared then, and nothing is refused.
+    example: true
+  repair:
+    type: bool
+    default: false
+    doc: Whether to turn the lines with other flags into comments. A later task must restart the daemon.
     example: true
 vars:
-  foreign: ${found?split("\n")?filter(line -> line?has_content && !accepted?seq_contains(line?keep_before(" sets ")))}
+  kind: ${packaged?then("packaged", "")}
+  foreign: ${found?split("\n")?filter(line -> line?has_content && !accepted?seq_contains(line?keep_before(" ")))}
+  repaired: ${foreign?filter(line -> repair && line?matches("the process .*|[^ ]+ (sets (ExecStart|EnvironmentFile)|adds [^ ]+)"))}
+  left: ${foreign?filter(line -> !repaired?seq_contains(line))}
+  refused: ${left?filter(line -> refuse && !packaged && line?contains(" sets "))}
   advice: |
-    ${foreign?join(", ")}, which the unit ${name} declares otherwise.
-    To keep a drop-in, add its path to cluster_accepted_drop_ins. Otherwise remove it, and run on one host at a time:
+    ${left?join(", ")}, which the unit ${name} declares otherwise.
+    To keep a file, add its path to cluster_accepted_drop_ins. Otherwise remove these lines, and run on one host at a time:
         systemctl daemon-reload && systemctl restart ${name}
 probes:
-  found: {script: [unit_drop_ins.sh, "${name}"], concurrent: true}
+  found: {script: [unit_drop_ins.sh, "${name}", "${variables}", "${packaged?then('packaged', '')}"], concurrent: true}
 expects:
-  - that: refuse || !foreign?has_content
+  - that: refused?has_content || !left?has_content
     message: On ${host}, ${advice}
 properties:
   overrides:
-    when: refuse && foreign?has_content
-    now: foreign?join(", ")
+    when: refused?has_content
+    now: left?join(", ")
     wanted: '"none"'
     refuse: ${advice}
-footprint: []
+  flags:
+    when: repair
+    now: repaired?join(", ", "as declared")
+    wanted: '"as declared"'
+    steps: [{script: [unit_drop_ins-repair.sh, "${name}", "${kind}", "${repaired}"]}]
+footprint:
+  - {affects: "/etc/systemd/system/${name}.service", when: repair}
+  - {affects: "/etc/systemd/system/${name}.service.d", tree: true, when: repair}
+  - {affects: "/etc/default/${name}", when: repair && packaged}

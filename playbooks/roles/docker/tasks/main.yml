@@ -13,6 +13,8 @@
 
 - import_tasks: repair_files.yml
 
+- import_tasks: flags.yml
+
 - name: enable dockerd at boot
   service:
     name: docker

@@ -26,6 +26,8 @@
 - name: verify docker's own files
   docker_state_files: {}
 
+- import_tasks: flags.yml
+
 - name: run dockerd
   service:
     name: docker

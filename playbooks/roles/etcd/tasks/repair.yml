@@ -1,5 +1,5 @@
 - import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: "${etcd_unit}"}
+  vars: {cluster_unit: "${etcd_unit}", cluster_unit_variables: ETCD_}
 
 - name: give etcd its data
   tree_owner: {path: "${etcd_data_dir}", owner: etcd, writable: true}

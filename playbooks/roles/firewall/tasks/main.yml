@@ -1,3 +1,12 @@
+- name: look for parts of the cluster
+  command:
+    argv: [sh, -c, 'for path; do [ ! -e "$path" ] || echo "$path"; done', sh,
+      /etc/plumb-cluster, /etc/etcd, /etc/mesos, /etc/http-proxy, /etc/docker/plumb-swarm, /etc/systemd/system/zookeeper.service]
+  register: firewall_parts
+  changed_when: false
+  check_mode: false
+  when: bool(firewall_http_only) && firewall_admit_cluster?string == "auto" && cluster_hosts?seq_contains(inventory_hostname)
+
 # In a separate chain that precedes all other rules; the rules of docker, Calico and Weave are not touched.
 - name: configure the rules for incoming packets
   iptables_chain:
@@ -15,4 +24,5 @@
       {"ctstate": ["ESTABLISHED", "RELATED"], "jump": "ACCEPT"},
       {"protocol": "tcp", "destination_ports": firewall_http_ports, "jump": "ACCEPT"}]
       + firewall_managed_from?map(from ->
-      {"source": from, "protocol": "tcp", "destination_port": firewall_ssh_port, "jump": "ACCEPT"}), [])}
+      {"source": from, "protocol": "tcp", "destination_port": firewall_ssh_port, "jump": "ACCEPT"})
+      + firewall_admits_cluster?then(firewall_cluster_rules, []), [])}

@@ -10,7 +10,7 @@ http_proxy_npm: /usr/local/lib/npm.tgz
 http_proxy_default_target: http://${jupyter_address}:${jupyter_port}
 # More routes by path prefix: {/docs: "http://192.0.2.101:80"}.
 http_proxy_routes: {}
-# Whether to remove routes that are not declared.
+# Whether to remove routes that are not declared, as in a new project. Each run warns of them unless the inventory sets this.
 http_proxy_exclusive: false
 
 # With http_proxy_tls and the cluster's CA: more names and addresses at which browsers reach this host.

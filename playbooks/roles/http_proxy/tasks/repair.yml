@@ -1,5 +1,5 @@
 - import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: http-proxy}
+  vars: {cluster_unit: http-proxy, cluster_unit_variables: CONFIGPROXY_|NODE_OPTIONS}
 
 - name: restart a proxy that hangs
   answering_daemon:

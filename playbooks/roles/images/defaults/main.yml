@@ -15,3 +15,5 @@ ssh_password: ''
 #     - {name: "report:latest", build: {template: report/Dockerfile.ftl}}    # in templates/
 #     - {name: "app:latest", build: {path: app}}                             # in files/
 container_images: []
+# Whether a host gets the others' copy of a pulled image if its own differs, as in a new project. Otherwise each run warns of that.
+container_images_identical: false

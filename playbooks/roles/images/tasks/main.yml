@@ -2,6 +2,7 @@
   docker_image:
     name: ${base_image}
     source: pull
+    when_hosts_differ: ${bool(container_images_identical)?then("copy", "warn")}
   when: base_image_source == "pull"
 
 # Imported on one host and copied to the others, so that all have the same image id.
@@ -37,6 +38,7 @@
     name: ${item.name}
     source: ${(item.build??)?then("build", "pull")}
     build: ${item.build!omit}
+    when_hosts_differ: ${bool(container_images_identical)?then("copy", "warn")}
   loop: ${container_images}
   loop_control: {label: "${item.name}"}
 

@@ -11,7 +11,7 @@ import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime
+from datetime import UTC, datetime
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -22,6 +22,9 @@ ENDS_SOON = 14 * 86400
 FILES_PROGRAM = "/usr/local/sbin/notebook-files"
 LAST_BACKUP = Path("/var/lib/plumb-cluster/last-backup.json")
 ETCD_TLS = "/etc/etcd/tls"
+RECENT = 3600
+# In systemd's catalog: a unit has ended, and is restarted automatically.
+RESTART_SCHEDULED = "5eb03494b6584870a536b337290809b3"
 
 
 def execute(*words: str) -> subprocess.CompletedProcess[str]:
@@ -49,6 +52,40 @@ def longest_pause(schedule: str) -> int:
     return int(max(((later - earlier).total_seconds() for earlier, later in pairwise(times)), default=0))
 
 
+def journal(*matches: str) -> list[tuple[float, str]]:
+    """Returns the time and text of the recent entries."""
+    lines = run("journalctl", "--quiet", "--output=json", "--output-fields=MESSAGE", f"--since=-{RECENT}s", *matches).splitlines()
+    return [(int(entry["__REALTIME_TIMESTAMP"]) / 1e6, str(entry.get("MESSAGE"))) for entry in map(json.loads, lines)]
+
+
+def docker_time(text: str) -> float:
+    return datetime.fromisoformat(text[:19]).replace(tzinfo=UTC).timestamp()
+
+
+def keeps_failing(crashes: list[float], now: float) -> bool:
+    """Returns whether the next crash is due: a service has recovered once it has lasted twice as long as between its last ones."""
+    pause = max((later - earlier for earlier, later in pairwise(sorted(crashes)[-3:])), default=RECENT)
+    is_series = pause < (900 if len(crashes) > 2 else 75)
+    return is_series and now - max(crashes) < max(2 * pause, 20)
+
+
+def scheduler_crashes(entries: list[tuple[float, str]]) -> dict[str, list[float]]:
+    """Returns when the tasks of each service have ended by themselves, since its declaration last changed."""
+    digests: dict[str, str] = {}
+    ends: dict[str, dict[str, float]] = {}
+    killed = set()
+    for moment, text in entries:
+        if launch := re.fullmatch(r"launching (.+)\.(\w+)\.\d+ on .*", text):
+            if digests.setdefault(launch[1], launch[2]) != launch[2]:
+                digests[launch[1]], ends[launch[1]] = launch[2], {}
+        elif text.startswith("killing "):
+            killed.add(text.removeprefix("killing "))
+        elif (end := re.match(r"((.+?)\.(\w+)\.\d+) is TASK_(FAILED|FINISHED|KILLED|ERROR)", text)) and end[1] not in killed:
+            if digests.setdefault(end[2], end[3]) == end[3]:
+                ends.setdefault(end[2], {}).setdefault(end[1], moment)
+    return {name: list(times.values()) for name, times in ends.items()}
+
+
 class Host:
     """Each method whose name starts with read adds one part to the report."""
 
@@ -59,6 +96,8 @@ class Host:
         self.services: dict[str, str] = {}
         self.roles: dict[str, str] = {}
         self.members: dict[str, list[str]] = {}
+        self.restarts: dict[str, int] = {}
+        self.crashes: dict[str, int] = {}
         # The kind of each problem, by its text.
         self.problems: dict[str, str] = {}
         self.parts: dict[str, Any] = dict.fromkeys(("runs_notebook", "url", "files", "last_backup", "backup_max_age", "disks", "certificates"))
@@ -83,6 +122,7 @@ class Host:
                 self.roles[name] = self.services[unit]
         if "mesos_framework" in self.groups and self.is_active("mesos-scheduler"):
             readers["scheduler"] = self.read_scheduler
+        readers["crashes"] = self.read_restarts
         with ThreadPoolExecutor(len(readers)) as pool:
             list(pool.map(self.attempt, readers, readers.values()))
         return {
@@ -92,12 +132,14 @@ class Host:
             "roles": self.roles,
             "members": self.members,
             **self.parts,
+            "url_is_public": self.settings["proxy_is_public"],
+            "crashes": self.crashes,
             "problems": sorted(self.problems),
             "problem_kinds": self.problems,
         }
 
     def add(self, kind: str, *texts: str) -> None:
-        """Adds problems. The kinds "availability", "backup" and "renewal" leave the cluster working."""
+        """Adds problems. The kinds "availability", "backup", "renewal" and "workload" leave the cluster working."""
         self.problems.update((re.sub(r"\[Errno -?\d+\] ", "", text), kind) for text in texts)
 
     def attempt(self, name: str, reader: Callable[[], None]) -> None:
@@ -107,12 +149,30 @@ class Host:
             self.add(name, f"{name}: {problem}")
 
     def is_active(self, unit: str) -> bool:
-        lines = run("systemctl", "show", "--property=LoadState,ActiveState", "--", unit + ".service").splitlines()
+        lines = run("systemctl", "show", "--property=LoadState,ActiveState,NRestarts", "--", unit + ".service").splitlines()
         shown = dict(line.split("=", 1) for line in lines)
         self.services[unit] = "absent" if shown["LoadState"] == "not-found" else shown["ActiveState"]
+        self.restarts[unit] = int(shown.get("NRestarts") or 0)
         if self.services[unit] != "active":
             self.add("service", f"the service {unit} is {self.services[unit]}")
         return self.services[unit] == "active"
+
+    def count_crashes(self, kind: str, name: str, times: list[float], command: str) -> None:
+        now = time.time()
+        if recent := [moment for moment in times if now - moment < RECENT]:
+            self.crashes[name] = len(recent)
+            if keeps_failing(recent, now):
+                self.add(kind, f"{name} keeps failing: it has ended {len(recent)} times within an hour. To see why, run there: {command}")
+
+    def read_restarts(self) -> None:
+        """A start by a person or an apply resets systemd's count."""
+        helpers = ["notebook-sync"] * ("docker" in self.groups) + ["jupyter-relay"] * (self.in_swarm and "proxy" in self.groups)
+        for unit in helpers:
+            self.restarts[unit] = int(run("systemctl", "show", "--property=NRestarts", "--value", unit + ".service") or 0)
+        for unit, count in self.restarts.items():
+            if count:
+                entries = journal(f"MESSAGE_ID={RESTART_SCHEDULED}", f"UNIT={unit}.service")[-count:]
+                self.count_crashes("service", unit, [moment for moment, _ in entries], f"journalctl -u {unit} -n 50")
 
     def take_role(self, name: str, role: str, works: bool) -> None:
         self.roles[name] = role
@@ -133,6 +193,9 @@ class Host:
             self.roles["etcd"] = "leader"
             members = json.loads(run(*etcdctl, "member", "list"))["members"]
             self.members["etcd"] = sorted(member.get("name") or member["peerURLs"][0] for member in members)
+            declared = self.settings["etcd_members"]
+            self.add("etcd", *(f"etcd: the inventory lacks the member {name}. To remove it, run: plumb up -e etcd_prune=true"
+                               for name in self.members["etcd"] if declared and name not in declared))
         else:
             self.roles["etcd"] = "follower"
 
@@ -161,6 +224,10 @@ class Host:
         ended = execute(self.settings["scheduler"], "status", "--config", self.settings["scheduler_config"])
         if ended.returncode:
             self.add("scheduler", *("scheduler: " + line for line in ended.stdout.splitlines() or ["its state is unreadable"]))
+        declared = {service["name"] for service in json.loads(Path(self.settings["scheduler_config"]).read_bytes())["services"]}
+        for name, times in scheduler_crashes(journal("--unit=mesos-scheduler.service")).items():
+            if name in declared:
+                self.count_crashes("workload", f"the service {name}", times, "journalctl -u mesos-scheduler -n 50")
 
     def read_docker(self) -> None:
         if self.in_swarm:
@@ -170,6 +237,8 @@ class Host:
             ids = run("docker", "ps", "--quiet", "--filter=name=^mesos-").split()
             images = run("docker", "inspect", "--format={{.Config.Image}}", *ids).split() if ids else []
             self.parts["runs_notebook"] = self.settings["notebook_image"] in images
+            if self.settings["network"] == "calico" and not run("docker", "ps", "--quiet", "--filter=name=^calico-node$", "--filter=status=running"):
+                self.add("calico", "the container calico-node does not run")
         self.roles["docker"] = "ok"
 
     def read_swarm(self) -> None:
@@ -188,6 +257,27 @@ class Host:
                     if (node["Status"], node["Availability"]) != ("Ready", "Active"):
                         self.add("availability" if node["Status"] == "Ready" else "swarm",
                                  f"swarm: the node {node['Hostname']} is {node['Status']}, with availability {node['Availability']}")
+                self.read_swarm_services()
+
+    def read_swarm_services(self) -> None:
+        ids = run("docker", "service", "ls", "--quiet").split()
+        if not ids:
+            return
+        task_ids = run("docker", "service", "ps", "--quiet", *ids).split()
+        # The swarm may have dropped an old task meanwhile, which fails the command.
+        tasks = json.loads(execute("docker", "inspect", "--type=task", *task_ids).stdout) if task_ids else []
+        for service in json.loads(run("docker", "service", "inspect", *ids)):
+            name, mode = service["Spec"]["Name"], service["Spec"]["Mode"]
+            if "Replicated" not in mode and "Global" not in mode:
+                continue
+            own = [task for task in tasks if task["ServiceID"] == service["ID"]]
+            command = f"docker service ps --no-trunc {name}"
+            running = sum(task["Status"]["State"] == task["DesiredState"] == "running" for task in own)
+            wanted = mode["Replicated"]["Replicas"] if "Replicated" in mode else sum(task["DesiredState"] in ("ready", "running") for task in own)
+            if running < wanted:
+                self.add("workload", f"the service {name} has {running} of {wanted} containers. To see why, run there: {command}")
+            ends = [docker_time(task["Status"]["Timestamp"]) for task in own if task["Status"]["State"] in ("failed", "complete", "rejected")]
+            self.count_crashes("workload", f"the service {name}", [end for end in ends if end > docker_time(service["UpdatedAt"])], command)
 
     def read_proxy(self) -> None:
         scheme, port = "https" if self.settings["proxy_pem"] else "http", self.settings["proxy_port"]

@@ -6,6 +6,8 @@ status_settings:
   etcd_unit: ${etcd_unit}
   etcd_tls: ${bool(etcd_tls)}
   etcd_port: ${int(etcd_client_port)}
+  etcd_members: ${bool(etcd_refuse_other_members!false)?then((groups.etcd![])?map(member -> (hostvars[member].etcd_name)!member), [])}
+  network: ${network_provider}
   zookeeper_port: ${int(zookeeper_client_port)}
   mesos_master: ${mesos_master_address!cluster_addresses[inventory_hostname]}:${mesos_master_port}
   mesos_agent: ${mesos_agent_address!cluster_addresses[inventory_hostname]}:${mesos_agent_port}
@@ -16,6 +18,7 @@ status_settings:
   keeps_files: ${bool(notebook_keep_files)}
   proxy_host: ${ipwrap(ansible_host!inventory_hostname)}
   proxy_port: ${int(http_proxy_port)}
+  proxy_is_public: ${bool(http_proxy_public)}
   proxy_pem: ${bool(http_proxy_tls)?then(cluster_proxy_pem, "")}
   backup_schedule: ${bool(notebook_keep_files)?then(backup_schedule, "")}
   backup_max_age_hours: ${int(backup_max_age_hours)}

@@ -210,6 +210,17 @@ class SafeUndoTest {
   }
 
   @Test
+  void keepsARunWhoseLogIsLost() {
+    String loss =
+        "- {shell: 'grep -rslZF @settings /var/lib/plumb \"$XDG_STATE_HOME\" --include=log | xargs -0 rm', changed_when: false}\n";
+
+    assertThat(apply(SETTINGS + loss + "- fail: {}")).isEqualTo(3);
+
+    assertThat(project.output()).contains("because plumb cannot read all that the run has saved");
+    assertThat(project.file("settings")).hasContent("new");
+  }
+
+  @Test
   void restoresNoLinkToWhatItCannotRestore() throws IOException {
     writeTooManyFiles();
     Files.createSymbolicLink(project.file("current"), Path.of("old"));

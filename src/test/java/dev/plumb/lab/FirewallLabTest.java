@@ -94,7 +94,7 @@ class FirewallLabTest {
                 "-l",
                 "node0",
                 "-e",
-                "{\"firewall_http_only\": true}",
+                "{firewall_http_only: true, firewall_admit_cluster: false}",
                 "--report",
                 "json=" + report)
             .endedWith(0);

@@ -91,6 +91,11 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
   }
 
   @Override
+  public List<Diagnostic> warnings(Map<HostName, S> specs, Map<HostName, T> states) {
+    return module.warnings(specs, states);
+  }
+
+  @Override
   public List<Secret> secrets(T state) {
     return module.secrets(state);
   }

@@ -67,6 +67,7 @@ public final class StatusCommand implements Subcommand<StatusCommand.Options> {
     if (gathered == ExitStatus.INTERRUPTED) {
       return gathered.number();
     }
+    status.tryAddresses();
     if (options.json()) {
       environment.out().println(JsonWriter.readable(status.json().json()));
     } else {

@@ -1,5 +1,7 @@
 package dev.plumb.cli.status;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Status;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** Collects what the hosts print in playbooks/status.yml, and derives the state of the cluster. */
@@ -46,6 +49,46 @@ public final class ClusterStatus implements EventSink {
 
   void add(String host, JsonView report) {
     hosts.put(host, new JsonView(Value.object("state", "up").overriddenBy(report.json())));
+  }
+
+  /** Requests all addresses at once, and notes in each report why its own does not answer. */
+  public void tryAddresses() {
+    Map<String, CompletableFuture<Optional<String>>> answers = new TreeMap<>();
+    for (String name : names(host -> !host.text("url").isEmpty())) {
+      String url = requireNonNull(hosts.get(name)).text("url");
+      answers.put(
+          name,
+          CompletableFuture.supplyAsync(
+              () -> NotebookAddress.problem(url), Thread::startVirtualThread));
+    }
+    answers.forEach(
+        (name, answer) ->
+            answer
+                .join()
+                .ifPresent(
+                    why -> hosts.computeIfPresent(name, (_, host) -> unanswered(host, why))));
+  }
+
+  /** A port may be closed on purpose, unless the inventory declares it public. */
+  private static JsonView unanswered(JsonView host, String why) {
+    List<String> problems = new ArrayList<>(host.texts("problems"));
+    Value.Entries kinds = host.object("problem_kinds").json();
+    if (host.isTrue("url_is_public")) {
+      problems.add(
+          "%s answers on its host, but not from this machine (%s). Open the port in the provider's firewall and on the host. If it is closed on purpose, set http_proxy_public: false"
+              .formatted(host.text("url"), why));
+      kinds = kinds.overriddenBy(Value.object(problems.getLast(), "address"));
+    }
+    return new JsonView(
+        host.json()
+            .overriddenBy(
+                Value.object(
+                    "url_problem",
+                    why,
+                    "problems",
+                    Value.texts(problems),
+                    "problem_kinds",
+                    kinds)));
   }
 
   /** Returns the state in the form of {@code plumb status --json}. */

@@ -81,8 +81,8 @@ public final class StatusText {
     String notebook = status.text("notebook");
     List<String> urls =
         hosts.values().stream()
-            .map(host -> host.text("url"))
-            .filter(url -> !url.isEmpty())
+            .filter(host -> !host.text("url").isEmpty())
+            .map(StatusText::address)
             .toList();
     add(
         "Notebook",
@@ -114,12 +114,31 @@ public final class StatusText {
         members.json().map().keySet().stream()
             .map(part -> part + ": " + String.join(", ", members.texts(part))));
     add("Certificates", certificates());
+    add("Crashes", crashes());
     List<String> problems = status.texts("problems");
     add(
         "Problems",
         problems.isEmpty()
             ? Stream.of("none")
             : problems.stream().flatMap(String::lines).filter(line -> !line.isBlank()));
+  }
+
+  private static String address(JsonView host) {
+    String problem = host.text("url_problem");
+    return host.text("url") + (problem.isEmpty() ? "" : " does not answer from here: " + problem);
+  }
+
+  private Stream<String> crashes() {
+    List<String> all = new ArrayList<>();
+    hosts.forEach(
+        (name, host) ->
+            host.object("crashes")
+                .json()
+                .map()
+                .forEach(
+                    (what, count) ->
+                        all.add("%s: %s, %s in the last hour".formatted(name, what, count))));
+    return all.stream();
   }
 
   private String files(JsonView files) {

@@ -2,7 +2,12 @@ package dev.plumb.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.plumb.host.text.JsonView;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
 class ClusterStatusTest {
@@ -83,6 +88,42 @@ class ClusterStatusTest {
     reports("b", report.formatted(7200, "{\"time\": 899000}"));
     assertThat(status.problems()).isEmpty();
     assertThat(StatusText.of(status.json())).anyMatch(line -> line.endsWith("run: plumb up"));
+  }
+
+  @Test
+  void triesEachAddressAndFindsAProblemOnlyInAPublicOne() throws IOException {
+    HttpServer proxy =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    proxy.createContext("/api", request -> request.sendResponseHeaders(200, -1));
+    proxy.start();
+    String report = "{\"url\": \"http://127.0.0.1:%d\", \"url_is_public\": %s}";
+    try (Socket closed = new Socket()) {
+      closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      reports("open", report.formatted(proxy.getAddress().getPort(), true));
+      reports("private", report.formatted(closed.getLocalPort(), false));
+      reports("public", report.formatted(closed.getLocalPort(), true));
+
+      status.tryAddresses();
+    } finally {
+      proxy.stop(0);
+    }
+
+    assertThat(status.problems())
+        .singleElement()
+        .asString()
+        .startsWith("public: http://127.0.0.1:")
+        .contains("not from this machine");
+    assertThat(StatusText.of(status.json()))
+        .filteredOn(line -> line.contains(" does not answer from here: "))
+        .hasSize(2);
+  }
+
+  @Test
+  void countsRecentCrashes() {
+    reports("a", "{\"crashes\": {\"the service worker\": 3}}");
+
+    assertThat(StatusText.of(status.json()))
+        .contains("Crashes       a: the service worker, 3 in the last hour");
   }
 
   @Test

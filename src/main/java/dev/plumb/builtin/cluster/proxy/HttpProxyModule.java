@@ -2,6 +2,8 @@ package dev.plumb.builtin.cluster.proxy;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.json.JsonReader;
 import dev.plumb.module.Footprint;
@@ -10,6 +12,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -27,7 +30,8 @@ import java.util.stream.Stream;
  * and starts with just its default target.
  */
 public final class HttpProxyModule
-    implements TaskModule<HttpProxySpec, HttpProxyModule.ProxyState> {
+    implements TaskModule<HttpProxySpec, HttpProxyModule.ProxyState>,
+        Warns<HttpProxySpec, HttpProxyModule.ProxyState> {
 
   /** The routes, or why the API did not return them. */
   sealed interface ProxyState {
@@ -133,6 +137,25 @@ public final class HttpProxyModule
               "curl is not installed",
               "Requests to the proxy's API need curl. Install the package curl first.");
     };
+  }
+
+  @Override
+  public List<Diagnostic> warnings(HttpProxySpec spec, ProxyState found) {
+    if (!spec.warnOfOthers() || spec.exclusive() || !(found instanceof ProxyState.Routes routes)) {
+      return List.of();
+    }
+    List<String> others =
+        routes.targets().keySet().stream()
+            .filter(path -> !spec.desiredRoutes().containsKey(path))
+            .toList();
+    return others.isEmpty()
+        ? List.of()
+        : List.of(
+            Diagnostic.warning(
+                "Route not declared",
+                Place.NONE,
+                "The proxy also forwards %s. To remove such routes, set http_proxy_exclusive: true; to keep them, set it to false. In a task of your own, the argument is \"exclusive\"."
+                    .formatted(String.join(", ", others))));
   }
 
   private static List<Change> changes(HttpProxySpec spec, Map<String, String> targets) {

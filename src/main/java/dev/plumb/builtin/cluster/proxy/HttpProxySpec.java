@@ -34,6 +34,7 @@ record HttpProxySpec(
                 "Whether to remove other routes. They may belong to another program, such as"
                     + " JupyterHub.")
         boolean exclusive,
+    @Canonical.Added @Arg(doc = "Whether to warn of other routes that stay.") boolean warnOfOthers,
     @Canonical.Added
         @Arg(
             doc =

@@ -183,12 +183,19 @@ final class DaemonPlanner {
           return;
         }
         boolean reload = isReloadable(running);
-        changes.add(
+        Change process =
             Change.of(
                 "dockerd",
                 DaemonChangeText.running(running),
                 reload ? DaemonChangeText.RELOADED : DaemonChangeText.restarted(running),
-                reload ? new Step[] {DaemonSteps.reload(spec.configFile())} : restart(running)));
+                reload ? new Step[] {DaemonSteps.reload(spec.configFile())} : restart(running));
+        changes.add(
+            StorageChange.of(desired, found)
+                .map(
+                    storage ->
+                        process.describedAs(
+                            "dockerd", process.before(), "restarted without its " + storage.lost()))
+                .orElse(process));
       }
     }
   }

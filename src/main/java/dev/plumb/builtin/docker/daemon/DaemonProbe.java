@@ -33,6 +33,7 @@ final class DaemonProbe {
           # inspect the process of dockerd
           command -v dockerd >/dev/null || exit 3
           systemctl show --property=LoadState,ActiveState,NeedDaemonReload docker.service || exit
+          for each in /var/lib/docker/volumes/*/; do [ ! -d "$each" ] || { echo Volumes=yes; break; }; done
           unit=docker.service
           """
               + DaemonReload.OF_UNIT
@@ -136,9 +137,21 @@ final class DaemonProbe {
                         checks.connected(),
                         (int) shown.number("ContainersRunning"),
                         inUse(shown),
-                        checks.changedCertificate()))
+                        checks.changedCertificate(),
+                        storage(shown, properties)))
             .orElseGet(
                 () -> new DaemonProcess.Stopped(properties.getOrDefault("ActiveState", ""))));
+  }
+
+  private static DaemonState.Storage storage(JsonView info, Map<String, String> properties) {
+    String directory = info.text("DockerRootDir");
+    // The probe can look for volumes only in the default directory.
+    return new DaemonState.Storage(
+        directory,
+        info.text("Driver"),
+        info.number("Images") + info.number("Containers") > 0
+            || properties.containsKey("Volumes")
+            || !directory.equals(StorageChange.DEFAULT_ROOT));
   }
 
   /** Returns the settings that dockerd reports; without a store, it reports none. */
@@ -164,7 +177,7 @@ final class DaemonProbe {
     Map<String, String> properties = new HashMap<>();
     StringBuilder rest = new StringBuilder();
     for (String line : ended.out().split("\n")) {
-      if (rest.isEmpty() && line.matches("(LoadState|ActiveState|NeedDaemonReload)=.*")) {
+      if (rest.isEmpty() && line.matches("(LoadState|ActiveState|NeedDaemonReload|Volumes)=.*")) {
         properties.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
       } else {
         rest.append(line);

@@ -58,6 +58,15 @@ sealed interface DaemonState {
     }
   }
 
+  /**
+   * Where a running dockerd keeps its data.
+   *
+   * @param isUsed whether it has an image, a container or a volume
+   */
+  record Storage(String directory, String driver, boolean isUsed) {
+    static final Storage UNUSED = new Storage("", "", false);
+  }
+
   /** The process of dockerd. */
   sealed interface DaemonProcess {
 
@@ -80,7 +89,8 @@ sealed interface DaemonState {
         boolean connected,
         int containers,
         Map<String, Value> inUse,
-        Optional<RemotePath> changedCertificate)
+        Optional<RemotePath> changedCertificate,
+        Storage storage)
         implements DaemonProcess {
 
       /** A dockerd that has read the current TLS files of its store. */
@@ -90,7 +100,14 @@ sealed interface DaemonState {
           boolean connected,
           int containers,
           Map<String, Value> inUse) {
-        this(commandLine, hasReadCurrentFile, connected, containers, inUse, Optional.empty());
+        this(
+            commandLine,
+            hasReadCurrentFile,
+            connected,
+            containers,
+            inUse,
+            Optional.empty(),
+            Storage.UNUSED);
       }
     }
   }

@@ -145,6 +145,21 @@ public final class DockerDaemonModule
     return new ClusterPlan.Needed<>(changes, expected);
   }
 
+  @Override
+  public List<Diagnostic> warnings(
+      Map<HostName, DaemonSpec> specs, Map<HostName, DaemonState> states) {
+    List<Diagnostic> all = new ArrayList<>();
+    new TreeMap<>(states)
+        .forEach(
+            (host, state) -> {
+              if (state instanceof DaemonState.Installed found) {
+                StorageChange.of(DesiredConfig.of(requireNonNull(specs.get(host)), found), found)
+                    .ifPresent(change -> all.add(change.warning(host)));
+              }
+            });
+    return all;
+  }
+
   private static ClusterPlan<DaemonState> waitForStore(HostName host, DaemonSpec spec) {
     return new ClusterPlan.Waiting<>(
         host,

@@ -96,6 +96,23 @@ public final class DockerImageModule
     return new ImagePlanner(spec, found).plan();
   }
 
+  @Override
+  public List<Diagnostic> warnings(
+      Map<HostName, ImageSpec> specs, Map<HostName, ImageState> states) {
+    ImageSpec spec = specs.values().iterator().next();
+    if (!spec.treatsDifference(ImageSpec.Difference.WARN)) {
+      return List.of();
+    }
+    Map<HostName, ImageState.Images> found = new TreeMap<>();
+    states.forEach(
+        (host, state) -> {
+          if (state instanceof ImageState.Images images) {
+            found.put(host, images);
+          }
+        });
+    return new ImagePlanner(spec, found).difference().stream().toList();
+  }
+
   private static Diagnostic hostsDiffer() {
     return Diagnostic.error(
         "Hosts declare different images",

@@ -6,11 +6,13 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.Step;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +89,13 @@ final class ImagePlanner {
   }
 
   private void pull(HostName host) {
+    Optional<HostName> model =
+        spec.treatsDifference(ImageSpec.Difference.COPY) ? model(host) : Optional.empty();
+    if (model.isPresent()) {
+      transfer(host, model.get());
+      planNames(host, found(model.get()).orElseThrow());
+      return;
+    }
     Image then = found(host).orElse(new Image(Image.ID_UNKNOWN, Map.of()));
     if (found(host).isEmpty()) {
       change(
@@ -98,6 +107,56 @@ final class ImagePlanner {
               ImageSteps.pull(image, spec.pull().flatMap(ImageSpec.Pull::platform))));
     }
     planNames(host, then);
+  }
+
+  /**
+   * Returns the first host with the most common image of a host's architecture, unless the host has
+   * that too.
+   */
+  private Optional<HostName> model(HostName host) {
+    Map<String, List<HostName>> byContent = new LinkedHashMap<>();
+    hosts.forEach(
+        (other, images) ->
+            images
+                .at(image)
+                .filter(_ -> images.architecture().equals(images(host).architecture()))
+                .ifPresent(
+                    there ->
+                        byContent
+                            .computeIfAbsent(there.content(), _ -> new ArrayList<>())
+                            .add(other)));
+    return byContent.values().stream()
+        .reduce((most, next) -> next.size() > most.size() ? next : most)
+        .filter(most -> !most.contains(host))
+        .map(List::getFirst);
+  }
+
+  /** Names the hosts whose pulled image is not the most common one. */
+  Optional<Diagnostic> difference() {
+    List<String> lines = new ArrayList<>();
+    for (HostName host : hosts.keySet()) {
+      found(host)
+          .ifPresent(
+              own ->
+                  model(host)
+                      .ifPresent(
+                          other ->
+                              lines.add(
+                                  "    %s has %s, but %s has %s\n"
+                                      .formatted(
+                                          host,
+                                          shortId(own.id()),
+                                          other,
+                                          shortId(found(other).orElseThrow().id())))));
+    }
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Diagnostic.warning(
+                "Image differs between hosts",
+                Place.NONE,
+                "%s is not the same on all hosts:\n%sTo copy the most common one, set container_images_identical: true, or in a task of your own \"when_hosts_differ: copy\". To get the newest, run on each host: docker pull %s"
+                    .formatted(image, String.join("", lines), image)));
   }
 
   /** As in Ansible, an image that exists stays, unless the task has force_source. */
@@ -136,7 +195,7 @@ final class ImagePlanner {
       makeOn(origin, marks, bases);
     }
     for (HostName host : hosts.keySet()) {
-      if (!host.equals(origin) && !found(host).equals(Optional.of(then))) {
+      if (!host.equals(origin) && !found(host).map(Image::id).equals(Optional.of(then.id()))) {
         transfer(host, origin);
       }
     }

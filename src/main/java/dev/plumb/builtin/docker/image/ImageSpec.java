@@ -76,12 +76,24 @@ record ImageSpec(
             doc = "For source: pull. The platform of a missing image.",
             example = "{platform: linux/arm64}")
         Optional<Pull> pull,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "For source: pull. What to do if hosts of one architecture have different images of this name. With copy, each host gets the image that most of them have, also in place of a pull (default: ignore).",
+            example = "warn")
+        Optional<Difference> whenHostsDiffer,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
     implements DockerClient.Owner, ManagedPart.Source, StatesEffects {
 
   /** The argument {@code pull}. */
   record Pull(@Arg(doc = "The platform.", example = "linux/arm64") Optional<String> platform) {}
+
+  enum Difference {
+    IGNORE,
+    WARN,
+    COPY
+  }
 
   enum Source {
     BUILD,
@@ -137,6 +149,14 @@ record ImageSpec(
 
   List<String> names() {
     return Stream.concat(Stream.of(image()), additionalNames().stream()).toList();
+  }
+
+  /** Returns whether a pulled tag is handled so. A name with a digest cannot differ. */
+  boolean treatsDifference(Difference how) {
+    return state == Presence.PRESENT
+        && source.equals(Optional.of(Source.PULL))
+        && whenHostsDiffer.equals(Optional.of(how))
+        && !name.value().contains("@");
   }
 
   Optional<String> hostDirectory() {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The images on a host. */
 sealed interface ImageState {
@@ -53,8 +54,15 @@ sealed interface ImageState {
     }
   }
 
-  /** An image. */
-  record Image(String id, Map<String, String> labels) {
+  /**
+   * An image.
+   *
+   * @param content its layers and how it starts; unlike the id, the same in each of docker's stores
+   */
+  record Image(String id, Map<String, String> labels, String content) {
+    Image(String id, Map<String, String> labels) {
+      this(id, labels, id);
+    }
 
     /** The id of an image that is not created yet. */
     static final String ID_UNKNOWN = "(known after apply)";
@@ -75,7 +83,23 @@ sealed interface ImageState {
     Map<String, Image> images = new LinkedHashMap<>();
     found.forEach(
         (name, shown) ->
-            images.put(name, new Image(shown.text("Id"), shown.object("Config").map("Labels"))));
+            images.put(
+                name,
+                new Image(shown.text("Id"), shown.object("Config").map("Labels"), content(shown))));
     return new Images(images, architecture);
+  }
+
+  private static String content(JsonView image) {
+    List<String> layers = image.object("RootFS").texts("Layers");
+    JsonView config = image.object("Config");
+    return layers.isEmpty()
+        ? image.text("Id")
+        : List.of(
+                layers,
+                config.texts("Env"),
+                config.texts("Entrypoint"),
+                config.texts("Cmd"),
+                new TreeMap<>(config.map("Labels")))
+            .toString();
   }
 }

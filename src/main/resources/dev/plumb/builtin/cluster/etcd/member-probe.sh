@@ -31,6 +31,8 @@ pid=$(systemctl show --property=MainPID --value -- "$unit") || exit 3
 echo "program $(readlink "/proc/$pid/exe")"
 with=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/environ" | grep -E '^(ETCD_|PLUMB_UNIT=)')
 echo "$with" | sed 's/^/with /'
+# The cluster's playbooks note there a process whose flags they have removed from its unit.
+[ "$(cat "/run/$unit.outdated" 2>/dev/null)" != "$pid" ] || echo 'with PLUMB_UNIT=outdated'
 command -v etcdctl >/dev/null || fail "there is no etcdctl to query etcd with"
 advertised=$(echo "$with" | sed -n 's/^ETCD_ADVERTISE_CLIENT_URLS=//p' | cut -d, -f1)
 # The process may run with other TLS settings than the task has, whose files may not exist yet.

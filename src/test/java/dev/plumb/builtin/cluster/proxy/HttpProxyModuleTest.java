@@ -46,6 +46,20 @@ class HttpProxyModuleTest {
   }
 
   @Test
+  void namesOtherRoutesOnRequestUnlessItRemovesThem() {
+    ProxyState found = routes("/", "http://192.0.2.100:8888", "/hub", "http://192.0.2.9");
+    HttpProxyModule module = new HttpProxyModule();
+
+    assertThat(module.warnings(proxy.read(args(", warn_of_others: true")), found))
+        .singleElement()
+        .satisfies(
+            warning -> assertThat(warning.detail()).startsWith("The proxy also forwards /hub. "));
+    assertThat(module.warnings(proxy.read(args("")), found)).isEmpty();
+    assertThat(module.warnings(proxy.read(args(", warn_of_others: true, exclusive: true")), found))
+        .isEmpty();
+  }
+
+  @Test
   void removesOtherRoutesOnlyWhenExclusive() {
     ProxyState found =
         routes(

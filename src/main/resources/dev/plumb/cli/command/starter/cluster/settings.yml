@@ -122,6 +122,9 @@
     http_proxy_tls: true
     # http_proxy_tls_certificate: /path/to/fullchain.pem
     # http_proxy_tls_key: /path/to/key.pem
+    # The port is meant for everybody: plumb status tries it, and playbooks/firewall.yml leaves it open, like the ways between the hosts.
+    http_proxy_public: true
+    firewall_admit_cluster: true
     # Only the hosts above reach the other ports, and they must use private addresses among themselves.
     cluster_firewall: true
     cluster_allow_public: false
@@ -129,3 +132,7 @@
     cluster_refuse_drop_ins: true
     # A closed port between the hosts, or a source that fails, stops the first run before any change.
     preflight_strict: true
+    # Flags that somebody adds to a daemon, routes that are not declared, and a pulled image that differs between hosts are repaired.
+    cluster_repair_flags: true
+    http_proxy_exclusive: true
+    container_images_identical: true

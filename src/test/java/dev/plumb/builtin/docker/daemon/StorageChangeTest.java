@@ -1,0 +1,74 @@
+package dev.plumb.builtin.docker.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.module.ClusterHarness;
+import dev.plumb.value.HostName;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StorageChangeTest {
+
+  private static final HostName HOST = new HostName("node0");
+  private static final String MOVED = "settings: {data-root: /srv/docker}";
+
+  private static List<String> warnings(String yaml, DaemonFixture host) {
+    DockerDaemonModule module = new DockerDaemonModule();
+    DaemonSpec spec = ClusterHarness.of(module).read(yaml);
+    return module.warnings(Map.of(HOST, spec), Map.of(HOST, host.state(spec))).stream()
+        .map(Diagnostic::detail)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "settings: {data-root: /srv/docker} | volumes, images and containers",
+        "flags: {data-root: /srv/docker} | volumes, images and containers",
+        "settings: {graph: /srv/docker} | volumes, images and containers",
+        "settings: {userns-remap: default} | volumes, images and containers",
+        "settings: {storage-driver: vfs} | images and containers"
+      })
+  void namesWhatStaysBehind(String yaml, String lost) {
+    assertThat(warnings(yaml, DaemonFixture.running()))
+        .singleElement()
+        .asString()
+        .contains("without its " + lost + ". They stay in /var/lib/docker");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"{data-root: /var/lib/docker/}", "{storage-driver: overlay2}", "{mtu: 1400}"})
+  void acceptsSettingsThatKeepTheData(String settings) {
+    assertThat(warnings("settings: " + settings, DaemonFixture.running())).isEmpty();
+  }
+
+  @Test
+  void warnsOfTheWayBackAndForAStoppedDockerd() {
+    DaemonFixture moved =
+        DaemonFixture.running()
+            .file("{\"data-root\": \"/srv/docker\"}")
+            .info("/var/lib/docker", "/srv/docker");
+
+    assertThat(warnings(MOVED, moved)).isEmpty();
+    assertThat(warnings("settings: {}", moved))
+        .singleElement()
+        .asString()
+        .contains("They stay in /srv/docker");
+    assertThat(warnings(MOVED, DaemonFixture.stopped("inactive"))).hasSize(1);
+  }
+
+  @Test
+  void warnsOfANewDockerdOnlyIfItHasAVolume() {
+    DaemonFixture fresh = DaemonFixture.running().info("\"Containers\":4", "\"Containers\":0");
+
+    assertThat(warnings(MOVED, fresh)).isEmpty();
+    assertThat(warnings(MOVED, fresh.process("LoadState", "Volumes=yes\nLoadState"))).hasSize(1);
+  }
+}
