@@ -21,7 +21,8 @@ record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironmen
   /** A link to a page of the manual that a project lacks. */
   private static final Pattern OTHER_PAGE =
       Pattern.compile(
-          "\\[([^\\]]*)]\\((?!#|https?:|cluster\\.md|cluster-(?:reference|settings)\\.md|notebook\\.md|playbooks/)[^)]*\\)");
+          "\\[([^\\]]*)]\\((?!#|https?:|playbooks/|%s)[^)]*\\)"
+              .formatted(String.join("|", PAGES.stream().map(Pattern::quote).toList())));
 
   /** Writes a project with its own playbooks, and returns the number of files. */
   int copy() {

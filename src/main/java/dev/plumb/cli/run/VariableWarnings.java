@@ -6,7 +6,6 @@ import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.tool.lint.GivenVariables;
 import dev.plumb.tool.lint.LintRule;
-import dev.plumb.tool.lint.SkippedRules;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The warnings about the variables that a command is given.
@@ -53,10 +51,6 @@ public record VariableWarnings(
             || Files.exists(here.resolve("ansible.cfg"))
             || Files.isDirectory(here.resolve("roles"));
     return new GivenVariables(hosts, extraVars)
-        .check(
-            playbooks,
-            isProject ? Optional.of(here) : Optional.empty(),
-            new SkippedRules(Set.of()),
-            isLint);
+        .check(playbooks, isProject ? Optional.of(here) : Optional.empty(), isLint);
   }
 }

@@ -51,8 +51,7 @@ public final class GivenVariables {
    * @param project the directory of the project, if it is known
    * @param isLint whether to add unused names that only begin as the settings do
    */
-  public List<Diagnostic> check(
-      List<Playbook> playbooks, Optional<Path> project, SkippedRules skipped, boolean isLint) {
+  public List<Diagnostic> check(List<Playbook> playbooks, Optional<Path> project, boolean isLint) {
     if (playbooks.isEmpty()) {
       return List.of();
     }
@@ -86,7 +85,7 @@ public final class GivenVariables {
                                                 .map(DidYouMean::suggestion)
                                                 .orElse(
                                                     " It is none of the settings that the roles describe."))))));
-    found.removeIf(skipped::contain);
+
     return condensed(found);
   }
 
