@@ -27,7 +27,7 @@ compare() {
     !match(line, /^[A-Za-z0-9_]+[ \t]*=[ \t]*/) { next }
     { value = substr(line, RLENGTH + 1); key = line; sub(/[ \t]*=.*/, "", key) }
     NR == FNR { if (key != "Description" && (!ENVIRON["packaged"] || key == "ExecStart")) declared[key]; same[line]; next }
-    line ~ /[ "\047=](--(data-root|graph|storage-driver|userns-remap|config-file|data-dir|work_dir)|-[gs])[ =]|(DATA|WORK)_DIR=/ { data = " and a place for data" }
+    key ~ /^(ExecStart|Environment|[A-Z0-9_]+)$/ && line ~ /[ "\047=](--(data-root|graph|storage-driver|userns-remap|config-file|data-dir|work_dir)|-[gs])[ =]|(DATA|WORK)_DIR=/ { data = " and a place for data" }
     key ~ /^[A-Z0-9_]+$/ { if (variable(key "=" value) == key) add("adds " key); next }
     key == "Environment" && variable(value) != "" { add("adds " variable(value)) }
     key == "EnvironmentFile" && !(key in declared) && !(line in same) && has_variable(value) { add("adds " key) }

@@ -8,7 +8,6 @@ import java.util.Set;
  * The facts of a host that preflight checks.
  *
  * @param hostname the host name that it reports
- * @param clock the time in seconds
  * @param addresses the addresses of all links
  * @param ports the holders of the requested ports
  * @param packages the installed or candidate version of each package
@@ -20,7 +19,7 @@ import java.util.Set;
  */
 record ObservedHost(
     String hostname,
-    long clock,
+    HostClock clock,
     Set<String> addresses,
     List<PortHolder> ports,
     Map<String, String> packages,
@@ -34,9 +33,17 @@ record ObservedHost(
     AccessResults trials) {
 
   ObservedHost with(AccessResults more) {
+    return with(clock, more);
+  }
+
+  ObservedHost with(HostClock time) {
+    return with(time, trials);
+  }
+
+  private ObservedHost with(HostClock time, AccessResults more) {
     return new ObservedHost(
         hostname,
-        clock,
+        time,
         addresses,
         ports,
         packages,

@@ -3,7 +3,6 @@ package dev.plumb.builtin.cluster.preflight;
 import dev.plumb.builtin.cluster.preflight.ObservedHost.PortHolder;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +51,7 @@ final class PreflightChecks {
         "have the same address %s. Set a distinct ansible_host or cluster_address for each.");
     objections.observed.forEach(
         (host, is) -> objections.checkHost(host, objections.spec(host), is));
-    objections.checkClocks();
+    HostClock.problem(objections.specs, objections.observed).ifPresent(objections.findings::add);
     return objections.findings.lines();
   }
 
@@ -194,27 +193,5 @@ final class PreflightChecks {
       }
     }
     return numbers;
-  }
-
-  private void checkClocks() {
-    Comparator<Map.Entry<HostName, ObservedHost>> byClock =
-        Comparator.comparingLong(entry -> entry.getValue().clock());
-    if (observed.isEmpty()) {
-      return;
-    }
-    Map.Entry<HostName, ObservedHost> behind =
-        observed.entrySet().stream().min(byClock).orElseThrow();
-    Map.Entry<HostName, ObservedHost> ahead =
-        observed.entrySet().stream().max(byClock).orElseThrow();
-    long apart = ahead.getValue().clock() - behind.getValue().clock();
-    long most =
-        specs.values().stream().mapToLong(spec -> spec.clocksWithin().toSeconds()).min().orElse(0);
-    if (apart > most) {
-      findings.add(
-          ("The clock of %s is %d s ahead of that of %s; the limit is %d s. Logs,"
-                  + " certificates and timeouts need synchronized clocks: run a time client such"
-                  + " as chrony on the hosts.")
-              .formatted(ahead.getKey(), apart, behind.getKey(), most));
-    }
   }
 }

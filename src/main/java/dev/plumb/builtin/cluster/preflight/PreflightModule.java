@@ -38,7 +38,8 @@ public final class PreflightModule
   @Override
   public Map<HostName, Probe<ObservedHost>> furtherProbes(
       Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
-    return AccessChecks.probes(specs, found);
+    Map<HostName, Probe<ObservedHost>> clocks = HostClock.probes(specs, found);
+    return clocks.isEmpty() ? AccessChecks.probes(specs, found) : clocks;
   }
 
   @Override

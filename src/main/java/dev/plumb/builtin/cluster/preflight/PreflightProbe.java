@@ -107,7 +107,7 @@ final class PreflightProbe {
         ? Reading.of(
             new ObservedHost(
                 one.getOrDefault("hostname", ""),
-                Long.parseLong(clock),
+                new HostClock(Long.parseLong(clock), false),
                 addresses,
                 ports,
                 packages,

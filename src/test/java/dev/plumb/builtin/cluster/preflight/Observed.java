@@ -22,7 +22,7 @@ final class Observed {
       HostSystem system) {
     return new ObservedHost(
         hostname,
-        clock,
+        new HostClock(clock, false),
         addresses,
         ports,
         packages,

@@ -45,11 +45,44 @@ class PreflightModuleTest {
         DEBIAN_12);
   }
 
+  @Test
+  void asksForTheTimeAgainOnlyOnceAndOnlyIfTheClocksDiffer() {
+    Map<HostName, PreflightSpec> specs =
+        Map.of(
+            new HostName("node0"),
+            preflight.read(ARGS.formatted(0)),
+            new HostName("node1"),
+            preflight.read(ARGS.formatted(1)));
+    Map<HostName, ObservedHost> found =
+        new TreeMap<>(
+            Map.of(
+                new HostName("node0"),
+                good(0),
+                new HostName("node1"),
+                good(1).with(new HostClock(1011, false))));
+    PreflightModule module = new PreflightModule();
+
+    module
+        .furtherProbes(specs, found)
+        .forEach(
+            (host, probe) ->
+                found.put(
+                    host,
+                    ((Reading.Observed<ObservedHost>)
+                            probe.read(List.of(Exec.Exited.of(0, "1020\n", ""))))
+                        .state()));
+
+    assertThat(module.plan(specs, found)).isInstanceOf(ClusterPlan.InSync.class);
+    assertThat(module.furtherProbes(specs, found)).isEmpty();
+    found.put(new HostName("node1"), good(1).with(new HostClock(2000, true)));
+    assertThat(module.furtherProbes(specs, found)).isEmpty();
+  }
+
   private static ObservedHost held(int number, PortHolder... holders) {
     ObservedHost is = good(number);
     return Observed.host(
         is.hostname(),
-        is.clock(),
+        is.clock().seconds(),
         is.addresses(),
         List.of(holders),
         is.packages(),
