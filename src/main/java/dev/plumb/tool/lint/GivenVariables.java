@@ -86,6 +86,8 @@ public final class GivenVariables {
                                                 .orElse(
                                                     " It is none of the settings that the roles describe."))))));
 
+    // A comment can skip a rule on its line.
+    found.removeIf(new SkippedRules(Set.of())::contain);
     return condensed(found);
   }
 

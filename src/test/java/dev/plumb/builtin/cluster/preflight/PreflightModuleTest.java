@@ -73,9 +73,8 @@ class PreflightModuleTest {
                         .state()));
 
     assertThat(module.plan(specs, found)).isInstanceOf(ClusterPlan.InSync.class);
-    assertThat(module.furtherProbes(specs, found)).isEmpty();
     found.put(new HostName("node1"), good(1).with(new HostClock(2000, true)));
-    assertThat(module.furtherProbes(specs, found)).isEmpty();
+    assertThat(HostClock.probes(specs, found)).isEmpty();
   }
 
   private static ObservedHost held(int number, PortHolder... holders) {
