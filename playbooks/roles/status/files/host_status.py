@@ -80,9 +80,10 @@ def scheduler_crashes(entries: list[tuple[float, str]]) -> dict[str, list[float]
                 digests[launch[1]], ends[launch[1]] = launch[2], {}
         elif text.startswith("killing "):
             killed.add(text.removeprefix("killing "))
-        elif (end := re.match(r"((.+?)\.(\w+)\.\d+) is TASK_(FAILED|FINISHED|KILLED|ERROR)", text)) and end[1] not in killed:
-            if digests.setdefault(end[2], end[3]) == end[3]:
-                ends.setdefault(end[2], {}).setdefault(end[1], moment)
+        elif end := re.match(r"((.+?)\.(\w+)\.\d+) is TASK_(FAILED|FINISHED|KILLED|ERROR)", text):
+            task, name, digest = end.group(1, 2, 3)
+            if task not in killed and digests.setdefault(name, digest) == digest:
+                ends.setdefault(name, {}).setdefault(task, moment)
     return {name: list(times.values()) for name, times in ends.items()}
 
 

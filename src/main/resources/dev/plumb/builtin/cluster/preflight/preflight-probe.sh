@@ -51,7 +51,10 @@ filters() {
     echo 'filter - ufw is enabled'
   elif command -v iptables-save >/dev/null; then
     rules=$(iptables-save) || fail 'iptables-save printed no rules'
-    ! echo "$rules" | grep -q '^:INPUT DROP' || echo 'filter - the policy of the chain INPUT is DROP'
+    # The role firewall admits each host of the cluster, this one too.
+    admitted=$(echo "$rules" | sed -n 's|^-A plumb-[^ ]* -s \([0-9.]*\)/32 -j ACCEPT$| \1/|p')
+    ! echo "$rules" | grep -q '^:INPUT DROP' || { [ -n "$admitted" ] && echo "$addresses" | grep -qF "$admitted"; } ||
+      echo 'filter - the policy of the chain INPUT is DROP'
   fi
   command -v nft >/dev/null || return 0
   chains=$(nft list chains) || fail 'nft printed no chains'
