@@ -1,7 +1,7 @@
 #!/bin/sh
-# usage: SERVICE [VARIABLES [packaged]]    VARIABLES is a pattern for the start of the names that the daemon reads as flags
-# Prints "PATH sets KEY", "PATH adds NAME" and "the process has WORD". A line ends with "and a place for data" if its file has such a flag.
-unit=$1.service own=/etc/systemd/system/$1.service
+# usage: SERVICE [VARIABLES [packaged [DAEMON.JSON]]]    VARIABLES is a pattern for the start of the names that the daemon reads as flags
+# Prints "PATH sets KEY", "PATH adds NAME" and "the process has WORD". "because REASON" says why the daemon may need these lines.
+unit=$1.service own=/etc/systemd/system/$1.service settings=$4
 export variables="$2" packaged="$3"
 show() { systemctl show --property="$1" --value -- "$unit"; }
 
@@ -13,13 +13,21 @@ compare() {
       text = substr(text, RSTART)
       return substr(text, 1, index(text, "=") - 1)
     }
-    function has_variable(file, line, found) {
+    function look_for_data(file, text) {
+      if (" " text ~ /[ \t"\047=](--(data-root|graph|storage-driver|userns-remap|config-file|data-dir|wal-dir|work_dir)|-[gs])[ =]|(DATA|WAL|WORK)_DIR=/ && !data[file]++)
+        print "because " file " selects a place for data"
+    }
+    function read_variables(file, line, found) {
       sub(/^-/, "", file)
-      while ((getline line <file) > 0) if (line !~ /^[ \t]*[#;]/ && variable(line) != "") found = 1
+      while ((getline line <file) > 0) {
+        if (line ~ /^[ \t]*[#;]/) continue
+        look_for_data(file, line)
+        if (variable(line) != "") found = 1
+      }
       close(file)
       return found
     }
-    function add(text) { if (!seen[text]++) all[++count] = FILENAME " " text }
+    function add(text) { if (!seen[text]++) print FILENAME " " text }
     { sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "") }
     /^[#;]/ { next }
     /\\$/ { begun = begun substr($0, 1, length($0) - 1) " "; next }
@@ -27,13 +35,12 @@ compare() {
     !match(line, /^[A-Za-z0-9_]+[ \t]*=[ \t]*/) { next }
     { value = substr(line, RLENGTH + 1); key = line; sub(/[ \t]*=.*/, "", key) }
     NR == FNR { if (key != "Description" && (!ENVIRON["packaged"] || key == "ExecStart")) declared[key]; same[line]; next }
-    key ~ /^(ExecStart|Environment|[A-Z0-9_]+)$/ && line ~ /[ "\047=](--(data-root|graph|storage-driver|userns-remap|config-file|data-dir|work_dir)|-[gs])[ =]|(DATA|WORK)_DIR=/ { data = " and a place for data" }
+    key ~ /^(ExecStart|Environment|[A-Z0-9_]+)$/ { look_for_data(FILENAME, line) }
     key ~ /^[A-Z0-9_]+$/ { if (variable(key "=" value) == key) add("adds " key); next }
     key == "Environment" && variable(value) != "" { add("adds " variable(value)) }
-    key == "EnvironmentFile" && !(key in declared) && !(line in same) && has_variable(value) { add("adds " key) }
+    key == "EnvironmentFile" && !(line in same) && read_variables(value) && !(key in declared) { add("adds " key) }
     value != "" && key ~ /^(After|Before|Wants|WantedBy|Documentation|Environment|ExecStartPre|Condition.*)$/ { next }
-    (key in declared) && !(line in same) { add("sets " key) }
-    END { for (i = 1; i <= count; i++) print all[i] (all[i] ~ / sets ExecStart$| adds / ? data : "") }' "$@"
+    (key in declared) && !(line in same) { add("sets " key) }' "$@"
 }
 
 # A process keeps its flags after their file is gone. A restart that is due anyway explains any difference.
@@ -71,5 +78,7 @@ loaded=$(show DropInPaths) || exit
 for file in $(printf '%s\n' $others $loaded "/etc/systemd/system/$unit.d"/*.conf "/run/systemd/system/$unit.d"/*.conf | sort -u); do
   [ ! -f "$file" ] || compare "$own" "$file" || exit
 done
+# dockerd does not start with a setting that is also on its command line, so a drop-in must take that of the package away.
+[ ! -f "$settings" ] || awk 'match($0, /"(hosts|containerd)"[ \t]*:/) { print "because " FILENAME " has a setting that the package has as a flag"; exit }' "$settings" || exit
 # The module docker_daemon compares the process of dockerd.
 [ -z "$variables" ] || [ -n "$packaged" ] || compare_process

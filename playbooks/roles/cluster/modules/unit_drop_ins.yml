@@ -30,18 +30,36 @@ args:
     default: false
     doc: Whether to turn the lines with other flags into comments. A later task must restart the daemon.
     example: true
+  config_file:
+    default: ''
+    doc: The daemon.json of dockerd, whose settings can depend on a drop-in.
+    example: /etc/docker/daemon.json
+  needed_because:
+    type: list
+    default: []
+    doc: Further reasons why the daemon needs the lines of other files. With any, none is disabled.
+    example: "[docker_settings has hosts]"
 vars:
   kind: ${packaged?then("packaged", "")}
-  foreign: ${found?split("\n")?filter(line -> line?has_content && !accepted?seq_contains(line?keep_before(" ")))}
-  repaired: ${foreign?filter(line -> repair && line?matches("the process .*|[^ ]+ (sets (ExecStart|EnvironmentFile)|adds [^ ]+)"))}
+  lines: ${found?split("\n")?filter(line -> line?has_content)}
+  # One reason keeps all files, accepted or not: without one file's command line, another's variables can take effect.
+  reasons: ${needed_because + lines?filter(line -> line?starts_with("because "))?map(line -> line?keep_after(" "))}
+  foreign: ${lines?filter(line -> !line?starts_with("because ") && !accepted?seq_contains(line?keep_before(" ")))}
+  repaired: >-
+    ${foreign?filter(line -> repair && (line?starts_with("the process ")
+    || !reasons?has_content && line?matches("[^ ]+ (sets (ExecStart|EnvironmentFile)|adds [^ ]+)")))}
   left: ${foreign?filter(line -> !repaired?seq_contains(line))}
   refused: ${left?filter(line -> refuse && !packaged && line?contains(" sets "))}
   advice: |
     ${left?join(", ")}, which the unit ${name} declares otherwise.
+    <#if reasons?has_content>
+    The daemon may need these lines, since ${reasons?join(", and ")}. To keep a file, add its path to cluster_accepted_drop_ins.
+    <#else>
     To keep a file, add its path to cluster_accepted_drop_ins. Otherwise remove these lines, and run on one host at a time:
         systemctl daemon-reload && systemctl restart ${name}
+    </#if>
 probes:
-  found: {script: [unit_drop_ins.sh, "${name}", "${variables}", "${packaged?then('packaged', '')}"], concurrent: true}
+  found: {script: [unit_drop_ins.sh, "${name}", "${variables}", "${kind}", "${config_file}"], concurrent: true}
 expects:
   - that: refused?has_content || !left?has_content
     message: On ${host}, ${advice}

@@ -6,6 +6,8 @@
     accepted: ${cluster_accepted_drop_ins}
     variables: DOCKER_OPTS
     packaged: true
+    config_file: ${docker_daemon_file}
+    needed_because: ${docker_settings?keys?filter(key -> ["hosts", "containerd"]?seq_contains(key))?map(key -> "docker_settings has " + key)}
     # The unit of another vendor's docker belongs to the host.
     repair: ${bool(cluster_repair_flags) && ((docker_source.stdout)!"") != "other"}
   register: docker_flags

@@ -63,4 +63,12 @@
       when: '["json-file", "local"]?seq_contains(present["log-driver"]!"json-file")'
       register: docker_logs_limited
 
+- name: run dockerd with the flags of its unit
+  docker_daemon:
+    config_file: ${docker_daemon_file}
+  when: >-
+    bool(cluster_repair_flags) && docker_source.stdout != "other" && !docker_settings?has_content
+    && !(docker_log_settings?has_content && ["json-file", "local"]?seq_contains(from_json((docker_file.stdout)!"{}")["log-driver"]!"json-file"))
+  register: docker_restarted
+
 - import_tasks: repair_runtime.yml
