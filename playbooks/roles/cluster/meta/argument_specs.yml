@@ -369,7 +369,7 @@ argument_specs:
       firewall_drop_macs: {type: list, elements: str, description: "MAC addresses whose packets are dropped."}
       firewall_no_ping: {type: list, elements: str, description: "Addresses or networks whose pings are dropped."}
       firewall_http_only: {type: bool, description: "Whether to drop all packets but those of HTTP and SSH."}
-      firewall_admit_cluster: {type: [bool, str], description: "Whether the cluster's hosts still reach each other then. With auto, they do on a host that has a part of the cluster."}
+      firewall_admit_cluster: {type: [bool, str], description: "Whether the cluster's hosts still reach each other then. With auto, they do on a host that has a part of the cluster, unless firewall_rules has rules."}
       firewall_http_ports: {type: [list, str], description: "The ports of HTTP."}
       firewall_ssh_port: {type: str, description: "The port of SSH."}
       firewall_managed_from: {type: list, elements: str, description: "The addresses or networks that reach it."}
@@ -402,7 +402,7 @@ argument_specs:
       preflight_packet_filter: {type: bool, description: "Whether to refuse hosts whose packet filter drops what no rule accepts."}
       preflight_network: {type: bool, description: "Whether to test the ports between the hosts, and to compare the ranges of containers with their networks."}
       preflight_sources: {type: bool, description: "Whether to test the sources of packages and images."}
-      preflight_strict: {type: bool, description: "Whether a finding about the network or the sources stops the first run. Otherwise it is a warning."}
+      preflight_strict: {type: bool, description: "Whether a finding about the network or the sources stops the first run. Otherwise it is a warning. update.yml then also stops for a stopped Calico node, a foreign member of etcd and a daemon that keeps failing."}
       preflight_clocks_within: {type: duration, description: "The greatest difference between the hosts' clocks."}
       preflight_systems: {type: [list, str], description: "The operating systems that are accepted."}
       preflight_architectures: {type: [list, str], description: "The architectures that are accepted."}

@@ -13,7 +13,7 @@ firewall_http_ports: [80]
 firewall_ssh_port: 22
 firewall_managed_from: [0.0.0.0/0]
 # Whether it also admits the cluster's hosts, and with http_proxy_public the proxy's port. auto does on a host that has a part of the
-# cluster; a new project has true.
+# cluster, unless firewall_rules has rules; a new project has true.
 firewall_admit_cluster: auto
 
 # Custom rules that follow these, with the arguments of module iptables.

@@ -11,7 +11,7 @@ import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from datetime import UTC, datetime
+from datetime import datetime
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -59,7 +59,7 @@ def journal(*matches: str) -> list[tuple[float, str]]:
 
 
 def docker_time(text: str) -> float:
-    return datetime.fromisoformat(text[:19]).replace(tzinfo=UTC).timestamp()
+    return datetime.fromisoformat(text[:19] + "+00:00").timestamp()
 
 
 def keeps_failing(crashes: list[float], now: float) -> bool:
@@ -140,7 +140,7 @@ class Host:
         }
 
     def add(self, kind: str, *texts: str) -> None:
-        """Adds problems. The kinds "availability", "backup", "renewal" and "workload" leave the cluster working."""
+        """Adds problems. The role update decides by the kind whether a host can reboot."""
         self.problems.update((re.sub(r"\[Errno -?\d+\] ", "", text), kind) for text in texts)
 
     def attempt(self, name: str, reader: Callable[[], None]) -> None:
@@ -173,7 +173,7 @@ class Host:
         for unit, count in self.restarts.items():
             if count:
                 entries = journal(f"MESSAGE_ID={RESTART_SCHEDULED}", f"UNIT={unit}.service")[-count:]
-                self.count_crashes("service", unit, [moment for moment, _ in entries], f"journalctl -u {unit} -n 50")
+                self.count_crashes("crashes", unit, [moment for moment, _ in entries], f"journalctl -u {unit} -n 50")
 
     def take_role(self, name: str, role: str, works: bool) -> None:
         self.roles[name] = role
@@ -195,8 +195,8 @@ class Host:
             members = json.loads(run(*etcdctl, "member", "list"))["members"]
             self.members["etcd"] = sorted(member.get("name") or member["peerURLs"][0] for member in members)
             declared = self.settings["etcd_members"]
-            self.add("etcd", *(f"etcd: the inventory lacks the member {name}. To remove it, run: plumb up -e etcd_prune=true"
-                               for name in self.members["etcd"] if declared and name not in declared))
+            self.add("member", *(f"etcd: the inventory lacks the member {name}. To remove it, run: plumb up -e etcd_prune=true"
+                                 for name in self.members["etcd"] if declared and name not in declared))
         else:
             self.roles["etcd"] = "follower"
 
