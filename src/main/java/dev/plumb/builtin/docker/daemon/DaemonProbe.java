@@ -34,6 +34,7 @@ final class DaemonProbe {
           command -v dockerd >/dev/null || exit 3
           systemctl show --property=LoadState,ActiveState,NeedDaemonReload docker.service || exit
           for each in /var/lib/docker/volumes/*/; do [ ! -d "$each" ] || { echo Volumes=yes; break; }; done
+          readlink -f /var/lib/docker | sed 's/^/DefaultRoot=/'
           unit=docker.service
           """
               + DaemonReload.OF_UNIT
@@ -148,6 +149,7 @@ final class DaemonProbe {
     // The probe can look for volumes only in the default directory.
     return new DaemonState.Storage(
         directory,
+        directory.equals(properties.get("DefaultRoot")),
         info.text("Driver"),
         info.number("Images") + info.number("Containers") > 0
             || properties.containsKey("Volumes")
@@ -177,7 +179,8 @@ final class DaemonProbe {
     Map<String, String> properties = new HashMap<>();
     StringBuilder rest = new StringBuilder();
     for (String line : ended.out().split("\n")) {
-      if (rest.isEmpty() && line.matches("(LoadState|ActiveState|NeedDaemonReload|Volumes)=.*")) {
+      if (rest.isEmpty()
+          && line.matches("(LoadState|ActiveState|NeedDaemonReload|Volumes|DefaultRoot)=.*")) {
         properties.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
       } else {
         rest.append(line);

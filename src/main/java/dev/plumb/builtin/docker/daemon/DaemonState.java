@@ -61,10 +61,15 @@ sealed interface DaemonState {
   /**
    * Where a running dockerd keeps its data.
    *
+   * @param isDefault whether the default directory leads there, also as a link
    * @param isUsed whether it has an image, a container or a volume
    */
-  record Storage(String directory, String driver, boolean isUsed) {
-    static final Storage UNUSED = new Storage("", "", false);
+  record Storage(String directory, boolean isDefault, String driver, boolean isUsed) {
+    static final Storage UNUSED = new Storage("", false, "", false);
+
+    boolean isAt(String root) {
+      return directory.equals(root) || (isDefault && root.equals(StorageChange.DEFAULT_ROOT));
+    }
   }
 
   /** The process of dockerd. */

@@ -42,12 +42,17 @@ record DesiredConfig(Map<String, Value> settings, DaemonUnit unit) {
 
   /** Returns the cluster store from either place. */
   Optional<String> store() {
-    return Optional.ofNullable(settings.get("cluster-store"))
+    return get("cluster-store");
+  }
+
+  /** Returns a setting from either place. */
+  Optional<String> get(String key) {
+    return Optional.ofNullable(settings.get(key))
         .map(Value::toString)
         .or(
             () ->
                 DaemonFlags.read(unit.commandLine()).stream()
-                    .filter(flag -> flag.key().equals("cluster-store"))
+                    .filter(flag -> flag.key().equals(key))
                     .map(DaemonFlags.Flag::value)
                     .reduce((_, last) -> last));
   }

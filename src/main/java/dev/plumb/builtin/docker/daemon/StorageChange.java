@@ -2,13 +2,10 @@ package dev.plumb.builtin.docker.daemon;
 
 import dev.plumb.builtin.docker.daemon.DaemonState.DaemonProcess;
 import dev.plumb.builtin.docker.daemon.DaemonState.Installed;
-import dev.plumb.builtin.docker.daemon.DaemonUnit.Word;
+import dev.plumb.builtin.docker.daemon.DaemonState.Storage;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.HostName;
-import dev.plumb.value.Value;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,29 +18,20 @@ record StorageChange(String setting, String directory, boolean keepsVolumes) {
 
   static final String DEFAULT_ROOT = "/var/lib/docker";
 
-  /** The settings of dockerd in both places. */
-  private record Settings(Map<String, Value> file, List<Word> commandLine) {
-    String get(String key) {
-      return DaemonFlags.read(commandLine).stream()
-          .filter(flag -> flag.key().equals(key))
-          .map(DaemonFlags.Flag::value)
-          .reduce((_, last) -> last)
-          .orElseGet(() -> file.getOrDefault(key, Value.text("")).toString());
-    }
-
-    String root() {
-      String root = get("data-root").isEmpty() ? get("graph") : get("data-root");
-      return root.isEmpty() ? DEFAULT_ROOT : root.replaceFirst("(?<=.)/+$", "");
-    }
+  private static String root(DesiredConfig config) {
+    String root = config.get("data-root").or(() -> config.get("graph")).orElse("");
+    return root.isEmpty() ? DEFAULT_ROOT : root.replaceFirst("(?<=.)/+$", "");
   }
 
-  static Optional<StorageChange> of(DesiredConfig desired, Installed found) {
-    Settings wanted = new Settings(desired.settings(), desired.unit().commandLine());
-    Settings files = new Settings(found.file().settings(), found.unit().commandLine());
+  static Optional<StorageChange> of(DesiredConfig wanted, Installed found) {
+    DesiredConfig files = new DesiredConfig(found.file().settings(), found.unit());
     if (!(found.process() instanceof DaemonProcess.Running running)) {
-      return between(files, wanted, files.root(), files.get("storage-driver"));
+      return between(
+          files,
+          wanted,
+          new Storage(root(files), false, files.get("storage-driver").orElse(""), true));
     }
-    DaemonState.Storage storage = running.storage();
+    Storage storage = running.storage();
     boolean isCurrent =
         running.hasReadCurrentFile() && running.commandLine().equals(found.unit().words());
     if (!storage.isUsed()) {
@@ -51,26 +39,28 @@ record StorageChange(String setting, String directory, boolean keepsVolumes) {
     }
     // dockerd reports its directory without links, so the files decide as long as it runs with
     // them.
-    if (!isCurrent
-        && !storage.directory().equals(wanted.root())
-        && wanted.get("userns-remap").isEmpty()) {
+    if (!isCurrent && !storage.isAt(root(wanted)) && remapping(wanted).isEmpty()) {
       return Optional.of(new StorageChange("data-root", storage.directory(), false));
     }
-    return between(files, wanted, storage.directory(), storage.driver());
+    return between(files, wanted, storage);
+  }
+
+  private static String remapping(DesiredConfig config) {
+    return config.get("userns-remap").orElse("");
   }
 
   private static Optional<StorageChange> between(
-      Settings files, Settings wanted, String directory, String driver) {
-    if (!files.root().equals(wanted.root()) && !directory.equals(wanted.root())) {
-      return Optional.of(new StorageChange("data-root", directory, false));
+      DesiredConfig files, DesiredConfig wanted, Storage storage) {
+    if (!root(files).equals(root(wanted)) && !storage.isAt(root(wanted))) {
+      return Optional.of(new StorageChange("data-root", storage.directory(), false));
     }
-    if (!files.get("userns-remap").equals(wanted.get("userns-remap"))) {
-      return Optional.of(new StorageChange("userns-remap", directory, false));
+    if (!remapping(files).equals(remapping(wanted))) {
+      return Optional.of(new StorageChange("userns-remap", storage.directory(), false));
     }
-    String next = wanted.get("storage-driver");
-    return next.isEmpty() || driver.isEmpty() || next.equals(driver)
+    String next = wanted.get("storage-driver").orElse("");
+    return next.isEmpty() || storage.driver().isEmpty() || next.equals(storage.driver())
         ? Optional.empty()
-        : Optional.of(new StorageChange("storage-driver", directory, true));
+        : Optional.of(new StorageChange("storage-driver", storage.directory(), true));
   }
 
   /** Names what dockerd starts without. */

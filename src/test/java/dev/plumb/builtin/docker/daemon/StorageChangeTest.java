@@ -71,4 +71,17 @@ class StorageChangeTest {
     assertThat(warnings(MOVED, fresh)).isEmpty();
     assertThat(warnings(MOVED, fresh.process("LoadState", "Volumes=yes\nLoadState"))).hasSize(1);
   }
+
+  @Test
+  void acceptsALinkInPlaceOfTheDefaultDirectory() {
+    DaemonFixture linked =
+        DaemonFixture.running()
+            .info("/var/lib/docker", "/srv/docker")
+            .process("LoadState", "DefaultRoot=/srv/docker\nLoadState")
+            .fileChanged("1795613800.0");
+
+    assertThat(warnings("settings: {mtu: 1400}", linked)).isEmpty();
+    assertThat(warnings(MOVED, linked)).isEmpty();
+    assertThat(warnings("settings: {data-root: /srv/other}", linked)).hasSize(1);
+  }
 }
