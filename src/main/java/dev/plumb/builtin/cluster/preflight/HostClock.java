@@ -15,9 +15,9 @@ import java.util.TreeMap;
  */
 record HostClock(long seconds, boolean isConfirmed) {
 
-  private static Reading<HostClock> read(String text) {
+  static Reading<HostClock> read(String text, boolean isConfirmed) {
     return text.matches("\\d{1,18}")
-        ? Reading.of(new HostClock(Long.parseLong(text), true))
+        ? Reading.of(new HostClock(Long.parseLong(text), isConfirmed))
         : Reading.unreadable("The host printed an invalid time: " + text);
   }
 
@@ -33,7 +33,9 @@ record HostClock(long seconds, boolean isConfirmed) {
           (name, host) ->
               probes.put(
                   name,
-                  Probe.output("date", "+%s").flatMap(text -> read(text.strip())).map(host::with)));
+                  Probe.output("date", "+%s")
+                      .flatMap(text -> read(text.strip(), true))
+                      .map(host::with)));
     }
     return probes;
   }

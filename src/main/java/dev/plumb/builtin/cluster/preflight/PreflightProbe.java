@@ -102,30 +102,29 @@ final class PreflightProbe {
         default -> one.put(words[0], word);
       }
     }
-    String clock = one.getOrDefault("clock", "");
-    return clock.matches("\\d+")
-        ? Reading.of(
-            new ObservedHost(
-                one.getOrDefault("hostname", ""),
-                new HostClock(Long.parseLong(clock), false),
-                addresses,
-                ports,
-                packages,
-                lacks,
-                space,
-                unreachable,
-                new HostSystem(
-                    one.getOrDefault("distribution", ""),
-                    one.getOrDefault("release", ""),
-                    one.getOrDefault("architecture", ""),
-                    conflicts,
-                    sysctl,
-                    filters),
-                new HostNetwork(links, listening, admitted),
-                missing,
-                one.containsKey("marked"),
-                AccessResults.NONE))
-        : Reading.unreadable("The host printed an invalid time: " + clock);
+    return HostClock.read(one.getOrDefault("clock", ""), false)
+        .map(
+            clock ->
+                new ObservedHost(
+                    one.getOrDefault("hostname", ""),
+                    clock,
+                    addresses,
+                    ports,
+                    packages,
+                    lacks,
+                    space,
+                    unreachable,
+                    new HostSystem(
+                        one.getOrDefault("distribution", ""),
+                        one.getOrDefault("release", ""),
+                        one.getOrDefault("architecture", ""),
+                        conflicts,
+                        sysctl,
+                        filters),
+                    new HostNetwork(links, listening, admitted),
+                    missing,
+                    one.containsKey("marked"),
+                    AccessResults.NONE));
   }
 
   private static PortHolder parseHolder(String port, String rest) {

@@ -13,9 +13,11 @@ import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 
 /** Plans one image on the hosts that answered. */
@@ -26,6 +28,7 @@ final class ImagePlanner {
   private final Map<HostName, Images> hosts;
   private final List<HostChange> changes = new ArrayList<>();
   private final Map<HostName, ImageState> expected;
+  private final Map<String, SequencedSet<HostName>> mostCommon = new TreeMap<>();
 
   /**
    * @param hosts in order of preference for creating the image
@@ -114,21 +117,26 @@ final class ImagePlanner {
    * that too.
    */
   private Optional<HostName> model(HostName host) {
-    Map<String, List<HostName>> byContent = new LinkedHashMap<>();
+    return Optional.of(
+            mostCommon.computeIfAbsent(images(host).architecture(), this::hostsWithMostCommon))
+        .filter(most -> !most.isEmpty() && !most.contains(host))
+        .map(SequencedSet::getFirst);
+  }
+
+  private SequencedSet<HostName> hostsWithMostCommon(String architecture) {
+    Map<String, SequencedSet<HostName>> byContent = new LinkedHashMap<>();
     hosts.forEach(
-        (other, images) ->
+        (host, images) ->
             images
                 .at(image)
-                .filter(_ -> images.architecture().equals(images(host).architecture()))
+                .filter(_ -> images.architecture().equals(architecture))
                 .ifPresent(
                     there ->
                         byContent
-                            .computeIfAbsent(there.content(), _ -> new ArrayList<>())
-                            .add(other)));
+                            .computeIfAbsent(there.content(), _ -> new LinkedHashSet<>())
+                            .add(host)));
     return byContent.values().stream()
-        .reduce((most, next) -> next.size() > most.size() ? next : most)
-        .filter(most -> !most.contains(host))
-        .map(List::getFirst);
+        .reduce(new LinkedHashSet<>(), (most, next) -> next.size() > most.size() ? next : most);
   }
 
   /** Names the hosts whose pulled image is not the most common one. */
