@@ -1,6 +1,7 @@
 package dev.plumb.cli;
 
 import dev.plumb.cli.command.AdHocCommand;
+import dev.plumb.cli.command.AdoptCommand;
 import dev.plumb.cli.command.AnsiblePlaybookCommand;
 import dev.plumb.cli.command.ConvertCommand;
 import dev.plumb.cli.command.FactsCommand;
@@ -67,6 +68,7 @@ public final class Cli {
           new PlanCommand(),
           new UndoCommand(),
           new PruneCommand(),
+          new AdoptCommand(),
           new RecordCommand(),
           new LabCommand(),
           new InventoryCommand(),
@@ -193,6 +195,7 @@ public final class Cli {
     if (spec.userObject() instanceof Subcommand<?> command) {
       try {
         LinkedProject.follow(environment);
+        ParseResult typed = innermost;
         List<String> defaults = command.defaults(innermost, environment);
         if (!defaults.isEmpty()) {
           List<String> words = new ArrayList<>(List.of(args));
@@ -200,7 +203,7 @@ public final class Cli {
           innermost = parse(words);
         }
         Optional<WarmUse> warm = WarmCommand.begin(innermost, isWarm, environment);
-        int status = run(command, innermost);
+        int status = run(command, innermost, typed);
         warm.ifPresent(WarmUse::leaveProcess);
         return status;
       } catch (BadInputException e) {
@@ -219,8 +222,8 @@ public final class Cli {
     return commandLine(words.getFirst()).parseArgs(words.toArray(String[]::new)).subcommand();
   }
 
-  private <O> int run(Subcommand<O> command, ParseResult given) {
-    return command.run(command.options(given, environment), environment);
+  private <O> int run(Subcommand<O> command, ParseResult given, ParseResult typed) {
+    return command.runAsTyped(command.options(given, environment), typed, environment);
   }
 
   /** Declares only the given command, or all of them if there is no such command. */

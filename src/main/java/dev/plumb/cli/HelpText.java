@@ -19,7 +19,7 @@ final class HelpText {
 
   private static final List<Group> COMMANDS =
       List.of(
-          new Group("Daily work", "check apply plan undo prune run"),
+          new Group("Daily work", "check apply plan undo prune adopt run"),
           new Group(
               "Writing playbooks",
               "init doc lint test vault inventory vars facts ansible-playbook convert"),

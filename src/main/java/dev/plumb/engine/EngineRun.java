@@ -412,7 +412,7 @@ public final class EngineRun {
     return last;
   }
 
-  String hostPattern(Play play) {
+  public String hostPattern(Play play) {
     return targets.patternOf(play);
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.report;
 
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.value.HostName;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,11 @@ public final class AlreadyShown {
   /** Returns who last applied what differs, unless the previous such lines say the same. */
   public List<String> lastApplied(TaskResult result) {
     List<String> lines = result.lastApplied();
-    if (lines.isEmpty() || lines.equals(lastApplied)) {
-      return List.of();
+    List<String> shown = new ArrayList<>(result.lastModified().stream().toList());
+    if (!lines.isEmpty() && !lines.equals(lastApplied)) {
+      lastApplied = lines;
+      shown.addAll(lines);
     }
-    lastApplied = lines;
-    return lines;
+    return shown;
   }
 }

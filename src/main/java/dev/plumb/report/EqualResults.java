@@ -96,7 +96,14 @@ public final class EqualResults {
         result
             .problem()
             .map(problem -> problemKey(result, problem))
-            .orElseGet(() -> List.of(result.differences(), result.message(), result.result())));
+            .orElseGet(
+                () ->
+                    List.of(
+                        result.differences().stream()
+                            .map(TaskResult.PropertyChange::withoutTime)
+                            .toList(),
+                        result.message(),
+                        result.result())));
   }
 
   private static List<Object> problemKey(TaskResult result, Diagnostic problem) {

@@ -236,7 +236,8 @@ public final class RecordedEvents {
                               by.text("playbook"),
                               by.optional("commit").orElse(""))),
               new TaskResult.PropertyChange.Wording(
-                  part.text("property"), part.text("before"), part.text("after"))));
+                  part.text("property"), part.text("before"), part.text("after")),
+              part.optional("modified")));
     }
     return changes;
   }

@@ -150,6 +150,7 @@ final class ReportJson {
       if (difference.lastApplied().isPresent()) {
         lastApplied(json, difference.lastApplied().get());
       }
+      ifPresent(json, "modified", difference.modified());
       json.writeEndObject();
     }
     json.writeEndArray();

@@ -85,7 +85,7 @@ public final class Aftercare implements RunFollower {
         });
   }
 
-  private static void consult(
+  static void consult(
       EngineRun run,
       Supplier<List<OtherPlaybook>> others,
       SortedMap<HostName, List<Candidate>> found) {

@@ -152,6 +152,7 @@ class ConsoleExamplesTest {
         .replace("owner " + System.getProperty("user.name") + ",", "owner ann,")
         .replaceAll(
             "last applied by \\S+ at \\S+", "last applied by ann@laptop at 2026-03-02T09:30:00Z")
+        .replaceAll("(last modified on \\S+ at) \\S+", "$1 2026-03-02T11:15:00Z")
         .replaceAll("(?m)^\\.\\.\\. +localhost +waiting for .*\n", "")
         .replaceAll(
             "\\d{8}-[\\d-]+: [^/\\s]+/(\\S+ by) \\S+ at \\S+ \\(\\d+ min",

@@ -11,11 +11,13 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.PlacesContents;
 import dev.plumb.remote.Command;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
+import dev.plumb.value.FileTree;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
@@ -74,7 +76,7 @@ record CopySpec(
     ValidationCommand.Option validation,
     FileLabels labels,
     @Canonical.Added Language language)
-    implements LabelledModule.Labelled {
+    implements LabelledModule.Labelled, PlacesContents {
 
   // Arguments: the file, its digest, a further validation.
   private static final String HAS_CHECKSUM =
@@ -136,6 +138,26 @@ record CopySpec(
     List<String> words = new ArrayList<>(Command.shell(HAS_CHECKSUM, "%s", checksum.get()).words());
     validation.validate().ifPresent(next -> words.addAll(next.command().words()));
     return Optional.of(new ValidationCommand(Command.of(words)));
+  }
+
+  @Override
+  public List<Placed> placed() {
+    return switch (src.orElse(null)) {
+      case null -> List.of(Placed.of(content.orElseThrow()));
+      case FileSource.Upload file -> List.of(Placed.of(file.content()));
+      case FileSource.OnHost _ -> List.of();
+      case FileSource.Folder folder -> {
+        FileTree tree = followsLinks() ? folder.tree() : folder.links();
+        yield tree.entries().stream()
+            .filter(FileTree.Entry.File.class::isInstance)
+            .map(FileTree.Entry.File.class::cast)
+            .map(
+                file ->
+                    new Placed(
+                        file.path(), Optional.of(tree.name() + "/" + file.path()), file.content()))
+            .toList();
+      }
+    };
   }
 
   @Override

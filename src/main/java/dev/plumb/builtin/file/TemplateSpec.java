@@ -9,12 +9,14 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.CorrectedTemplate;
+import dev.plumb.module.internal.PlacesContents;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileSource;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -55,7 +57,7 @@ record TemplateSpec(
     FileLabels labels,
     @Canonical.Added Language language,
     @Canonical.Added @Canonical.Omitted CorrectedTemplate corrected)
-    implements LabelledModule.Labelled {
+    implements LabelledModule.Labelled, PlacesContents {
 
   private static final Pattern ENDING = Pattern.compile("\\.ftlh?$");
 
@@ -124,6 +126,11 @@ record TemplateSpec(
             .digest()
             .filter(upload.content().sha256()::equals)
             .isPresent();
+  }
+
+  @Override
+  public List<Placed> placed() {
+    return asCopy().placed();
   }
 
   /** A template is copied as the text it renders to. */

@@ -32,6 +32,7 @@ import dev.plumb.process.warm.KeptHosts;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.PlaybookLoader;
+import dev.plumb.report.terminal.DriftAdvice;
 import dev.plumb.reversal.Aftercare;
 import dev.plumb.reversal.OtherPlaybook;
 import dev.plumb.reversal.Reversal;
@@ -216,6 +217,16 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     public Options options(ParseResult given, ProcessEnvironment environment) {
       requireAllTasks(given, UNDECLARED);
       return read(Flags.positionals(given), Mode.CHECK, given, environment);
+    }
+
+    @Override
+    public int runAsTyped(Options options, ParseResult typed, ProcessEnvironment environment) {
+      return run(
+          options,
+          environment,
+          playbooks ->
+              List.of(
+                  new DriftAdvice(new DriftCommands(typed, playbooks, environment.redaction()))));
     }
   }
 

@@ -58,4 +58,13 @@ public interface Subcommand<O> {
    * @throws dev.plumb.diagnostic.BadInputException if the user's input is invalid
    */
   int run(O options, ProcessEnvironment environment);
+
+  /**
+   * Runs a command that prints others to paste.
+   *
+   * @param typed its command line without the {@link #defaults}
+   */
+  default int runAsTyped(O options, ParseResult typed, ProcessEnvironment environment) {
+    return run(options, environment);
+  }
 }

@@ -57,6 +57,15 @@ public final class Flags {
     spec.addPositional(positional(arity, label).description(description).build());
   }
 
+  /** Declares any number of arguments after the first, which have another meaning. */
+  public static void further(CommandSpec spec, String label, String description) {
+    spec.addPositional(positional("0..*", label).index("1..*").description(description).build());
+  }
+
+  public static List<String> further(ParseResult given) {
+    return given.matchedPositionalValue(1, List.of());
+  }
+
   /** Declares a subcommand and its arguments, which the help lists in another form. */
   public static void verb(CommandSpec spec, String arity) {
     spec.addPositional(positional(arity, "SUBCOMMAND").hidden(true).build());

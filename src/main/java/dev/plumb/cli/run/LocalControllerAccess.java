@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -54,6 +55,7 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   private final boolean reachesOut;
   private final Consumer<Path> check;
+  private final BinaryOperator<String> drafts;
 
   /** Decrypted contents by their encrypted text: deriving a key for each host would be slow. */
   private final Map<String, String> decrypted = new ConcurrentHashMap<>();
@@ -63,14 +65,16 @@ public final class LocalControllerAccess implements ControllerAccess {
   }
 
   public LocalControllerAccess(ProcessEnvironment environment, Decryption decryption) {
-    this(environment, decryption, true, _ -> {});
+    this(environment, decryption, true, _ -> {}, (_, text) -> text);
   }
 
   private LocalControllerAccess(
       ProcessEnvironment environment,
       Decryption decryption,
       boolean reachesOut,
-      Consumer<Path> check) {
+      Consumer<Path> check,
+      BinaryOperator<String> drafts) {
+    this.drafts = drafts;
     this.check = check;
     this.environment = environment;
     this.decryption = decryption;
@@ -80,12 +84,22 @@ public final class LocalControllerAccess implements ControllerAccess {
   /** Returns an access for which the output of a command and the content of a URL are unknown. */
   static LocalControllerAccess withoutCommandsAndUrls(
       ProcessEnvironment environment, Decryption decryption) {
-    return new LocalControllerAccess(environment, decryption, false, _ -> {});
+    return new LocalControllerAccess(environment, decryption, false, _ -> {}, (_, text) -> text);
   }
 
   @Override
   public ControllerAccess checkingFiles(Consumer<Path> other) {
-    return new LocalControllerAccess(environment, decryption, reachesOut, other);
+    return new LocalControllerAccess(environment, decryption, reachesOut, other, drafts);
+  }
+
+  @Override
+  public ControllerAccess drafting(BinaryOperator<String> others) {
+    return new LocalControllerAccess(environment, decryption, reachesOut, check, others);
+  }
+
+  @Override
+  public String drafted(String path, String text) {
+    return drafts.apply(path, text);
   }
 
   @Override
@@ -151,7 +165,8 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   @Override
   public String file(String path, List<String> folders) {
-    return file(find(path, folders).orElse(path), folders.getLast());
+    String found = find(path, folders).orElse(path);
+    return drafted(found, file(found, folders.getLast()));
   }
 
   @Override

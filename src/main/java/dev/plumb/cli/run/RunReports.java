@@ -32,6 +32,7 @@ import dev.plumb.report.TextStyle;
 import dev.plumb.report.terminal.AdHocReport;
 import dev.plumb.report.terminal.AnsibleRecap;
 import dev.plumb.report.terminal.CommandLog;
+import dev.plumb.report.terminal.DriftAdvice;
 import dev.plumb.report.terminal.LiveOutput;
 import dev.plumb.report.terminal.LiveScreen;
 import dev.plumb.report.terminal.PlainScreen;
@@ -261,6 +262,10 @@ final class RunReports implements EventSink, AutoCloseable {
     if (report instanceof EffectSummary effects
         && sinks.getFirst() instanceof TerminalReport terminal) {
       terminal.endWith(effects);
+    }
+    if (report instanceof DriftAdvice advice
+        && sinks.getFirst() instanceof TerminalReport terminal) {
+      terminal.endWith(advice);
     }
     sinks.add(report);
   }

@@ -30,6 +30,7 @@ import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.RestoreModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,7 +58,11 @@ public final class DriftTracker {
   /** A user on a host, who has a record there. */
   public record Owner(HostSession session, RunAs as) {}
 
-  private record Label(Origin origin, Optional<LastApplied> by) {}
+  private record Label(Origin origin, Optional<LastApplied> by, Optional<Instant> modified) {
+    Label(Origin origin, Optional<LastApplied> by) {
+      this(origin, by, Optional.empty());
+    }
+  }
 
   /** A directory can have thousands of changes. */
   private static final int MAX_MADE = 20;
@@ -391,6 +396,29 @@ public final class DriftTracker {
 
   public Optional<LastApplied> lastApplied(Change change) {
     return labels.getOrDefault(change, UNLABELLED).by();
+  }
+
+  /** Returns when the file of a difference was changed, once {@link #dateDrift} has found out. */
+  public Optional<Instant> modified(Change change) {
+    return labels.getOrDefault(change, UNLABELLED).modified();
+  }
+
+  /**
+   * Notes when the files with drift were changed.
+   *
+   * @param times asks the host about those of the changes that are drift, if there are any
+   */
+  public void dateDrift(
+      List<Change> changes, Function<List<Change>, List<Optional<Instant>>> times) {
+    List<Change> drift =
+        changes.stream()
+            .filter(change -> origin(change) == Origin.DRIFT || origin(change) == Origin.BOTH)
+            .toList();
+    List<Optional<Instant>> found = drift.isEmpty() ? List.of() : times.apply(drift);
+    for (int i = 0; i < found.size(); i++) {
+      Change change = drift.get(i);
+      labels.put(change, new Label(origin(change), lastApplied(change), found.get(i)));
+    }
   }
 
   /** Forgets the origins of reported changes. */

@@ -6,6 +6,7 @@ import dev.plumb.effect.HostEffect;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,6 +147,14 @@ public record TaskResult(
         .toList();
   }
 
+  /** Returns a line with the time of the latest change of a file with drift. */
+  public Optional<String> lastModified() {
+    return differences.stream()
+        .flatMap(change -> change.modified().stream())
+        .max(Comparator.naturalOrder())
+        .map(time -> "last modified on " + target() + " at " + time);
+  }
+
   /** Returns the host on which the task acts. */
   public HostName target() {
     return scope.delegate().orElse(host);
@@ -178,6 +187,7 @@ public record TaskResult(
    * @param diff the lines of a unified diff, when a file's text changes and diffs were asked for
    * @param origin why the host differs or differed
    * @param forScripts the words of the JSON report, which stay as they were released
+   * @param modified when a file with drift was changed, by the clock of its host
    */
   public record PropertyChange(
       String property,
@@ -186,7 +196,8 @@ public record TaskResult(
       List<String> diff,
       Origin origin,
       Optional<LastApplied> lastApplied,
-      Wording forScripts) {
+      Wording forScripts,
+      Optional<String> modified) {
 
     /** The name of a property and its two values. */
     public record Wording(String property, String before, String after) {}
@@ -204,7 +215,20 @@ public record TaskResult(
         Origin origin,
         Optional<LastApplied> lastApplied) {
       this(
-          property, before, after, diff, origin, lastApplied, new Wording(property, before, after));
+          property,
+          before,
+          after,
+          diff,
+          origin,
+          lastApplied,
+          new Wording(property, before, after),
+          Optional.empty());
+    }
+
+    /** Returns what hosts with the same difference have in common. */
+    public PropertyChange withoutTime() {
+      return new PropertyChange(
+          property, before, after, diff, origin, lastApplied, forScripts, Optional.empty());
     }
 
     public Wording forPeople() {

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -97,6 +98,27 @@ public final class Preparer {
 
   public HiddenArguments hiddenArguments() {
     return hiddenArguments;
+  }
+
+  /** Returns a preparer whose templates have other texts: see {@link Templates#drafting}. */
+  public Preparer drafting(BinaryOperator<String> drafts) {
+    return new Preparer(
+        run,
+        modules,
+        templates.drafting(drafts),
+        files,
+        redaction,
+        tags,
+        connection,
+        probes,
+        predicts,
+        repairs);
+  }
+
+  /** Prepares a call once more, with the variables that its host has now. */
+  public PreparedTask.Item prepareAgain(ModuleCall<?, ?> call, HostVars host) {
+    return new Preparation(call.instance(), host, Moment.NOW)
+        .item(call.index(), call.item(), call.loopVars());
   }
 
   public PreparedTask prepare(TaskInstance instance, HostVars host, Moment moment) {

@@ -104,7 +104,7 @@ record RenderedArgs(
 
   @Override
   public Content template(String name, Place place) {
-    SourceText file = files.template(inHome(name), instance.task(), instance.play(), place);
+    SourceText file = templateFile(name, place);
     return Content.utf8(
         templates.renderFile(name, file.in(place.language()), taskArgs(place), scope));
   }
@@ -114,9 +114,13 @@ record RenderedArgs(
     if (!(rendered instanceof Content.Inline(Bytes text))) {
       return CorrectedTemplate.NONE;
     }
-    SourceText file = files.template(inHome(name), instance.task(), instance.play(), place);
+    SourceText file = templateFile(name, place);
     return new CorrectedTemplate(
         templates.corrected(file.in(place.language()), text::text).map(Content::utf8));
+  }
+
+  private SourceText templateFile(String name, Place place) {
+    return templates.drafted(files.template(inHome(name), instance.task(), instance.play(), place));
   }
 
   /** Returns the arguments of the task, among which Jinja2 has options. */

@@ -501,7 +501,8 @@ public final class EventPublisher {
           applied
               .lastApplied(change)
               .map(by -> by.map(text -> Redaction.withoutControls(redaction.apply(text)))),
-          words(change, hidden, secret));
+          words(change, hidden, secret),
+          applied.modified(change).map(Instant::toString));
     }
 
     private TaskResult.PropertyChange.Wording words(Change change, boolean hidden, boolean secret) {

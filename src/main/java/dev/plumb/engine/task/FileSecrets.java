@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Masks the lines of one file: the secrets that plumb knows, and those that have a known form. */
-final class FileSecrets {
+public final class FileSecrets {
 
   /** Only data: a script or a unit with such a name is for a reviewer to read. */
   private static final Pattern SECRET_NAME =
@@ -67,7 +67,7 @@ final class FileSecrets {
   /**
    * @param hints empty if plumb has rendered the text, and knows the secrets in it
    */
-  FileSecrets(ShownFile.Texts file, Optional<Hints> hints, Redaction redaction) {
+  public FileSecrets(ShownFile.Texts file, Optional<Hints> hints, Redaction redaction) {
     String before = file.before().utf8();
     String after = file.after().utf8();
     this.redaction = redaction;
@@ -123,7 +123,7 @@ final class FileSecrets {
   }
 
   /** Returns a line of either text with masks, and without control characters. */
-  String mask(String line) {
+  public String mask(String line) {
     if (redaction.isOff() || line.isBlank()) {
       return redaction.apply(line);
     }

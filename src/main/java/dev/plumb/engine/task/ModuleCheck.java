@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.drift.ModificationTimes;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.ResultCause;
@@ -672,6 +673,10 @@ final class ModuleCheck<S extends Record, T> {
             warning -> task.context().events().publish(new Event.Warned(warning)));
     List<Change> following = changes.stream().filter(this::isRoutine).toList();
     task.context().applied().relabel(following, Origin.PENDING);
+    if (task.context().mode().check()
+        && task.context().preparer().probes().goal() == ProbeOptions.Goal.RUN) {
+      task.context().applied().dateDrift(changes, new ModificationTimes(checked)::of);
+    }
     if (found
         && changes.stream()
             .filter(each -> !following.contains(each))

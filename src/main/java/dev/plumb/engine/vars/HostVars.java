@@ -85,7 +85,7 @@ public final class HostVars {
   }
 
   /** Registered results and variables set by tasks. */
-  Map<String, Value> set() {
+  public Map<String, Value> set() {
     return set;
   }
 

@@ -376,7 +376,7 @@ public final class RunVars {
   }
 
   /** Returns whether a task of the run sets a variable of this name. */
-  boolean isSetByTask(String name) {
+  public boolean isSetByTask(String name) {
     return setByTasks.contains(name);
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -150,6 +151,20 @@ public interface ControllerAccess {
   /** Returns an access that passes each file to a check before it reads it. */
   default ControllerAccess checkingFiles(Consumer<Path> check) {
     return this;
+  }
+
+  /**
+   * Returns an access through which templates and what they include have other texts.
+   *
+   * @param drafts gets the path and the text of each such file, and returns the text to use
+   */
+  default ControllerAccess drafting(BinaryOperator<String> drafts) {
+    return this;
+  }
+
+  /** Returns the text to use in place of the stored text of a template. */
+  default String drafted(String path, String text) {
+    return text;
   }
 
   default Instant now() {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -88,6 +89,17 @@ public final class Templates {
    */
   public Templates checkingFiles(Consumer<Path> check) {
     return new Templates(compiler, outside.checkingFiles(check), translation, plugins, interrupted);
+  }
+
+  /** Returns templates whose files have other texts: see {@link ControllerAccess#drafting}. */
+  public Templates drafting(BinaryOperator<String> drafts) {
+    return new Templates(compiler, outside.drafting(drafts), translation, plugins, interrupted);
+  }
+
+  /** Returns a template file with the text of its draft, if it has one. */
+  public SourceText drafted(SourceText stored) {
+    String text = outside.drafted(stored.name(), stored.text());
+    return text.equals(stored.text()) ? stored : new SourceText(stored.name(), text);
   }
 
   /** Returns templates that end with an error soon after a condition holds. */

@@ -79,6 +79,7 @@ public final class TerminalReport implements EventSink {
   private int hostWidth;
   private Optional<AnsibleRecap> otherRecap = Optional.empty();
   private Optional<EffectSummary> effects = Optional.empty();
+  private Optional<DriftAdvice> advice = Optional.empty();
 
   /**
    * Creates a report.
@@ -306,6 +307,8 @@ public final class TerminalReport implements EventSink {
       lines.add("");
     }
     effects.ifPresent(summary -> lines.addAll(summary.paragraph()));
+    // Scripts read the last lines.
+    advice.ifPresent(answers -> lines.addAll(answers.paragraph()));
     Recap recap = new Recap(ended.hosts(), excused);
     if (otherRecap.isEmpty()) {
       lines.addAll(LeftoverLines.summary(briefLeftovers));
@@ -354,6 +357,11 @@ public final class TerminalReport implements EventSink {
   /** Prints effects before the recap. */
   public void endWith(EffectSummary summary) {
     effects = Optional.of(summary);
+  }
+
+  /** Prints the answers to drift before the recap. */
+  public void endWith(DriftAdvice answers) {
+    advice = Optional.of(answers);
   }
 
   /** Replaces plumb's own recap. */

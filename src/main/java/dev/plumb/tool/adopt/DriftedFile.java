@@ -1,0 +1,222 @@
+package dev.plumb.tool.adopt;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.FileText;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.internal.PlacesContents.Placed;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.tool.adopt.CheckedHost.Call;
+import dev.plumb.tool.adopt.CheckedHost.Trial;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Content;
+import dev.plumb.value.Sha256;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Edits the sources of a file that differs on the host, once the edit is proved. */
+final class DriftedFile {
+
+  private static final int MAX_TEMPLATE_BYTES = 1 << 20;
+  private static final String DIGEST = "sha256:";
+
+  private final CheckedHost host;
+  private final SourceUsers users;
+  private final WorkingTree tree;
+  private final Secrets secrets;
+  private final Call call;
+  private final Change change;
+  private final FileText file;
+  private final Task task;
+
+  DriftedFile(SourceUsers users, WorkingTree tree, Secrets secrets, Call call, Change change) {
+    this.host = users.host();
+    this.users = users;
+    this.tree = tree;
+    this.secrets = secrets;
+    this.call = call;
+    this.change = change;
+    this.file = change.file().orElseThrow();
+    this.task = call.call().instance().task();
+  }
+
+  /** Returns whether a change has found a content on the host. */
+  static boolean hasFound(Change change, Sha256 content) {
+    return change.before().startsWith(DIGEST)
+        && (DIGEST + content.hex()).startsWith(change.before());
+  }
+
+  /**
+   * Returns the files that give the host's content once they are edited; none if it has no source.
+   */
+  List<Path> adopt() {
+    Optional<Path> copied =
+        CheckedHost.placed(call.call().spec()).stream()
+            .filter(each -> each.isWrittenBy(change))
+            .findFirst()
+            .flatMap(Placed::source)
+            .map(WorkingTree::locate);
+    List<Path> sources =
+        copied.map(List::of).orElseGet(() -> List.copyOf(users.original(call).read().keySet()));
+    if (sources.isEmpty()) {
+      return sources;
+    }
+    refuseUnsuitable(sources.getFirst());
+    HostFile found = HostFile.read(host.host().session(), call.call().runAs(), file.path().value());
+    if (!change.before().equals(Change.UNKNOWN) && !hasFound(change, found.bytes().sha256())) {
+      throw new NotAdoptableException("It has changed since the check. Try again.");
+    }
+    Map<Path, Bytes> edits =
+        copied.isPresent()
+            ? Map.of(sources.getFirst(), found.bytes())
+            : patch(found.bytes(), sources.getFirst());
+    Map<Path, Bytes> stored = new HashMap<>();
+    Map<Path, Bytes> all = tree.replacements();
+    edits.forEach(
+        (path, content) -> {
+          stored.put(path, tree.replaceable(path));
+          Bytes earlier = all.put(WorkingTree.real(path), content);
+          if (copied.isPresent() && earlier != null && !earlier.equals(content)) {
+            throw new NotAdoptableException(
+                "Another file with the source %s has other changes.".formatted(tree.shown(path)));
+          }
+        });
+    String advice = "Put that into a vault, and edit " + tree.shown(sources.getFirst()) + ".";
+    edits.forEach(
+        (path, content) ->
+            secrets.refuse(
+                file.path().value(),
+                path.toString(),
+                stored.getOrDefault(path, Bytes.EMPTY),
+                content,
+                found.isPrivate(),
+                advice));
+    if (copied.isEmpty() && file.after() instanceof Content.Inline(Bytes rendered)) {
+      secrets.refuse(file.path().value(), "", rendered, withOpeners(found.bytes()), false, advice);
+    }
+    users.prove(all, call, change, found.bytes().sha256(), tree);
+    edits.forEach(
+        (path, content) -> tree.replace(path, stored.getOrDefault(path, Bytes.EMPTY), content));
+    return edits.isEmpty() ? List.of(sources.getFirst()) : List.copyOf(edits.keySet());
+  }
+
+  /** Returns a text without the lines that need no escape. An escape could divide a secret. */
+  private Bytes withOpeners(Bytes text) {
+    List<String> openers = TemplateSyntax.of(task.isAnsible(), task.args()).openers();
+    return Bytes.utf8(
+        text.utf8()
+            .lines()
+            .map(line -> openers.stream().anyMatch(line::contains) ? line : "")
+            .collect(Collectors.joining("\n")));
+  }
+
+  private void refuseUnsuitable(Path source) {
+    String place = tree.shown(task.location().place());
+    if (call.call().noLog()) {
+      throw new NotAdoptableException(
+          "Its task at %s has no_log. Edit %s.".formatted(place, tree.shown(source)));
+    }
+    if (!change.before().startsWith(DIGEST) && !change.before().equals(Change.UNKNOWN)) {
+      throw new NotAdoptableException(
+          "On the host it is %s. Edit the task at %s."
+              .formatted(change.before().equals("absent") ? "absent" : "a link", place));
+    }
+    for (Call other : host.calls()) {
+      if (!other.call().declaration().equals(call.call().declaration())
+          && other.uses(use -> use.path().equals(file.path()) && !use.tree() && writes(use))) {
+        throw new NotAdoptableException(
+            "The task at %s writes it too. Edit that one, or %s."
+                .formatted(
+                    tree.shown(other.call().instance().task().location().place()),
+                    tree.shown(source)));
+      }
+    }
+  }
+
+  private static boolean writes(PathUse use) {
+    return use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.EDITS;
+  }
+
+  /** Returns the templates that give a content, beyond the edits for earlier files. */
+  private Map<Path, Bytes> patch(Bytes found, Path main) {
+    String name = tree.shown(main);
+    if (!users.original(call).placed().equals(List.of(Placed.of(file.after())))) {
+      throw new NotAdoptableException(
+          "Its template gives another text each time. Edit " + name + ".");
+    }
+    Map<Path, String> earlier = SourceUsers.texts(tree.replacements());
+    Trial now = host.again(call, earlier);
+    String rendered = text(now).orElse("");
+    if (Bytes.utf8(rendered).equals(found)) {
+      return Map.of();
+    }
+    if (found.size() > MAX_TEMPLATE_BYTES
+        || rendered.length() > MAX_TEMPLATE_BYTES
+        || found.text().indexOf(0) >= 0) {
+      throw new NotAdoptableException("It is no text, or larger than 1 MiB. Edit " + name + ".");
+    }
+    boolean hasCrlf = TemplateText.hasCrlf(rendered);
+    if (hasCrlf != TemplateText.hasCrlf(found.text())
+        && rendered.contains("\n")
+        && found.text().contains("\n")) {
+      throw new NotAdoptableException(
+          "It has other line endings than its template gives. Edit " + name + ".");
+    }
+    Function<String, String> plain = text -> hasCrlf ? text.replace("\r\n", "\n") : text;
+    TemplateSyntax syntax = TemplateSyntax.of(task.isAnsible(), task.args());
+    List<TemplateText> files = new ArrayList<>();
+    now.read().forEach((path, text) -> files.add(new TemplateText(path, text, syntax)));
+    // What a template reads as data is a value.
+    files.removeIf(
+        each ->
+            !each.path.equals(main)
+                && each.path.toString().matches("(?s).*\\.(ya?ml|json|ini|csv)"));
+    Function<Map<TemplateText, String>, Optional<String>> render =
+        texts -> {
+          Map<Path, String> drafts = new HashMap<>(earlier);
+          texts.forEach(
+              (each, text) -> drafts.put(WorkingTree.real(each.path), each.asStored(text)));
+          return text(host.again(call, drafts)).map(plain);
+        };
+    SourceMap map =
+        SourceMap.of(files, plain.apply(rendered), render)
+            // A filter may get what it includes.
+            .or(() -> SourceMap.of(files.subList(0, 1), plain.apply(rendered), render))
+            .filter(_ -> files.stream().allMatch(each -> each.syntax.covers(each.text)))
+            .orElseThrow(
+                () ->
+                    new NotAdoptableException(
+                        "plumb cannot tell which of its text is literal. Edit " + name + "."));
+    Map<Path, Bytes> edits = new LinkedHashMap<>();
+    new TemplatePatch(map, files.getFirst(), render, new VariablePlaces(host, call, tree))
+        .toward(plain.apply(found.text()))
+        .forEach((each, text) -> edits.put(each.path, encoded(each, text)));
+    return edits;
+  }
+
+  private Bytes encoded(TemplateText template, String text) {
+    Bytes stored = tree.replaceable(template.path);
+    Bytes bytes = Bytes.utf8(template.asStored(text));
+    if (!bytes.isUtf8()
+        || !stored.isUtf8()
+        || stored.utf8().startsWith("\uFEFF")
+        || text.startsWith("\uFEFF")) {
+      throw new NotAdoptableException(
+          "It or its template is not in plain UTF-8. Edit " + tree.shown(template.path) + ".");
+    }
+    return bytes;
+  }
+
+  private static Optional<String> text(Trial trial) {
+    return trial.placed().size() == 1
+            && trial.placed().getFirst().content() instanceof Content.Inline(Bytes bytes)
+        ? Optional.of(bytes.text())
+        : Optional.empty();
+  }
+}

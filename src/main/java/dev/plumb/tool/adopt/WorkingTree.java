@@ -1,0 +1,276 @@
+package dev.plumb.tool.adopt;
+
+import dev.plumb.change.TextDiff;
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Ciphertext;
+import dev.plumb.diagnostic.InputFile;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.task.FileSecrets;
+import dev.plumb.process.PrivateFiles;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.value.Bytes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The files of the project: which of them plumb may replace, and the edits that it has for them.
+ */
+public final class WorkingTree {
+
+  private static final String COPIES = ".plumb/adopt";
+  private static final Pattern OWN_YAML =
+      Pattern.compile(
+          "(?s)(.*/)?((group|host)_vars/.*|(vars|defaults|tasks|handlers)/[^/]*\\.(ya?ml|json))");
+
+  /**
+   * @param before empty for a new file
+   */
+  private record Edit(Optional<Bytes> before, Bytes after) {}
+
+  private final Path root;
+  private final Path working;
+  private final boolean isRepository;
+  private final Map<String, String> variables;
+
+  /** By real paths. */
+  private final Map<Path, Edit> edits = new LinkedHashMap<>();
+
+  public WorkingTree(Path root, ProcessEnvironment environment) {
+    this.root = real(root);
+    this.working = real(environment.workingDirectory());
+    this.isRepository = Files.exists(root.resolve(".git"));
+    this.variables = environment.variables();
+  }
+
+  static Path locate(String name) {
+    return Path.of(name).toAbsolutePath().normalize();
+  }
+
+  static Path real(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException _) {
+      return path.toAbsolutePath().normalize();
+    }
+  }
+
+  String shown(Path path) {
+    return (path.startsWith(working) ? working.relativize(path) : path).toString();
+  }
+
+  String shown(Place place) {
+    String name = place.source().name();
+    return Files.exists(locate(name)) ? shown(locate(name)) + ":" + place.line() : name;
+  }
+
+  /** Returns the content of a source, if plumb may replace it. */
+  Bytes replaceable(Path named) {
+    Path path = real(named);
+    String name = shown(named);
+    if (Files.isSymbolicLink(named)) {
+      throw new NotAdoptableException(
+          "Its source %s is a link, so others may use the file too. Edit %s."
+              .formatted(name, shown(path)));
+    }
+    if (!path.startsWith(root)) {
+      throw new NotAdoptableException(
+          "Its source %s is outside the project. Edit it there.".formatted(path));
+    }
+    for (Path around = path.resolveSibling("");
+        around != null && !around.equals(root);
+        around = around.getParent()) {
+      if (Files.exists(around.resolve("meta/.galaxy_install_info"))
+          || (Files.exists(around.resolve("MANIFEST.json"))
+              && Files.exists(around.resolve("FILES.json")))
+          || Files.exists(around.resolve(".git"))) {
+        throw new NotAdoptableException(
+            "Its source %s belongs to %s, whose next installation would drop the edit. Use a variable of the role, or a file of your own."
+                .formatted(name, shown(around)));
+      }
+    }
+    String relative = root.relativize(path).toString();
+    if (OWN_YAML.matcher(relative).matches()
+        && !relative.matches("(?s)(.*/)?(files|templates)/.*")) {
+      throw new NotAdoptableException("plumb rewrites no variables and tasks. Edit " + name + ".");
+    }
+    Bytes stored = read(path);
+    if (Ciphertext.isVault(stored.toArray())) {
+      throw new NotAdoptableException(
+          "Its source is encrypted. Edit it:\n    plumb vault edit " + name);
+    }
+    if (isRepository && !edits.containsKey(path)) {
+      requireCommitted(relative, name);
+    }
+    return stored;
+  }
+
+  private void requireCommitted(String relative, String name) {
+    ProcessBuilder git =
+        new ProcessBuilder(
+                "git",
+                "-C",
+                root.toString(),
+                "--literal-pathspecs",
+                "status",
+                "--porcelain",
+                "--ignored",
+                "--untracked-files=all",
+                "--",
+                relative)
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    git.environment().putAll(variables);
+    git.environment().put("GIT_OPTIONAL_LOCKS", "0");
+    String status;
+    try {
+      Process process = git.start();
+      process.getOutputStream().close();
+      status = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (process.onExit().join().exitValue() != 0) {
+        throw new IOException("\"git status\" has failed");
+      }
+    } catch (IOException e) {
+      throw new NotAdoptableException(
+          "plumb cannot tell whether %s has uncommitted edits: %s."
+              .formatted(name, e.getMessage()));
+    }
+    if (!status.isEmpty()) {
+      throw new NotAdoptableException(
+          status.startsWith("!!")
+              ? "git ignores its source %s, so the edit would not be kept. Edit it yourself."
+                  .formatted(name)
+              : "Its source %s has uncommitted edits. Commit them first.".formatted(name));
+    }
+  }
+
+  private Bytes read(Path path) {
+    try {
+      return Bytes.of(InputFile.bytes(path));
+    } catch (IOException | BadInputException _) {
+      throw new NotAdoptableException(
+          "Its source " + shown(path) + " cannot be read, or is too large.");
+    }
+  }
+
+  /** Returns the spaces before the entries of a file that is a list in YAML. */
+  String indentationOfList(Path file) {
+    return read(file)
+        .utf8()
+        .lines()
+        .filter(line -> line.matches(" *-( .*)?"))
+        .findFirst()
+        .map(line -> line.substring(0, line.indexOf('-')))
+        .orElse("");
+  }
+
+  void replace(Path named, Bytes before, Bytes after) {
+    edits.put(real(named), new Edit(Optional.of(before), after));
+  }
+
+  void create(Path path, Bytes content) {
+    edits.put(path, new Edit(Optional.empty(), content));
+  }
+
+  /** Returns the new contents of the files that exist. */
+  Map<Path, Bytes> replacements() {
+    Map<Path, Bytes> all = new LinkedHashMap<>();
+    edits.forEach((path, edit) -> edit.before().ifPresent(_ -> all.put(path, edit.after())));
+    return all;
+  }
+
+  boolean isUnchanged() {
+    return edits.isEmpty();
+  }
+
+  /** Returns the masked lines of a unified diff of all edits. */
+  List<String> diff(Secrets secrets) {
+    List<String> lines = new ArrayList<>();
+    edits.forEach(
+        (path, edit) -> {
+          String name = shown(path);
+          Bytes before = edit.before().orElse(Bytes.EMPTY);
+          List<String> diff = TextDiff.unified(name, before.utf8(), edit.after().utf8());
+          if (diff.size() < 2) {
+            lines.add(
+                !diff.isEmpty()
+                    ? diff.getFirst()
+                    : edit.before().isEmpty()
+                        ? "New empty file " + name
+                        : "Only line endings or the encoding differ in " + name);
+            return;
+          }
+          lines.add("--- " + (edit.before().isPresent() ? name : "/dev/null"));
+          lines.add("+++ " + name);
+          FileSecrets masks = secrets.of(name, "", before, edit.after(), false);
+          // Secrets has examined the new lines.
+          diff.subList(2, diff.size())
+              .forEach(
+                  line ->
+                      lines.add(
+                          line.matches("(?s)[- ].*")
+                              ? line.charAt(0) + masks.mask(line.substring(1))
+                              : line));
+        });
+    return lines;
+  }
+
+  /** Writes the edits. Without git, returns the directory that has copies of the former files. */
+  Optional<String> write() {
+    Path current = root;
+    try {
+      for (Map.Entry<Path, Edit> each : edits.entrySet()) {
+        current = each.getKey();
+        if (each.getValue().before().isPresent()
+            && !each.getValue().before().get().equals(Bytes.of(Files.readAllBytes(current)))) {
+          throw new IOException("it has changed in the meantime");
+        }
+      }
+      for (Map.Entry<Path, Edit> each : edits.entrySet()) {
+        current = each.getKey();
+        write(current, each.getValue());
+      }
+    } catch (IOException e) {
+      throw new BadInputException(
+          "File not written",
+          "plumb cannot write %s: %s.".formatted(shown(current), e.getMessage()));
+    }
+    return Optional.of(shown(root.resolve(COPIES)))
+        .filter(_ -> !isRepository && !replacements().isEmpty());
+  }
+
+  private void write(Path path, Edit edit) throws IOException {
+    Path directory = Objects.requireNonNull(path.getParent());
+    if (edit.before().isEmpty()) {
+      Files.createDirectories(directory);
+      Files.write(path, edit.after().toArray(), StandardOpenOption.CREATE_NEW);
+      return;
+    }
+    if (!isRepository) {
+      Bytes before = edit.before().get();
+      Path copy =
+          root.resolve(COPIES)
+              .resolve(root.relativize(path) + "." + before.sha256().hex().substring(0, 8));
+      Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+      PrivateFiles.write(copy, before.toArray());
+    }
+    Path next = Files.createTempFile(directory, ".adopt", "");
+    try {
+      Files.copy(
+          path, next, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+      Files.write(next, edit.after().toArray());
+      Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(next);
+    }
+  }
+}

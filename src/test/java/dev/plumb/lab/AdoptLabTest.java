@@ -1,0 +1,96 @@
+package dev.plumb.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Undeclared units, accounts, members, keys and jobs become tasks. */
+@OnTheLab
+class AdoptLabTest {
+
+  private static final String SITE =
+      """
+      - hosts: node1,node2
+        vars: {ansible_user: deploy}
+        become: true
+        gather_facts: false
+        tasks:
+          - group: {name: docker}
+      """;
+
+  private static final String ADD =
+      """
+      groupadd kept-team; useradd -mu 1500 -s /bin/bash -c 'Kept {{ x }}' -G docker,kept-team -p '$6$salt$abcdefghijklmnopqrstuvwxyz' kept
+      install -dm 700 -o kept -g kept ~kept/.ssh; install -m 600 -o kept -g kept /dev/null ~kept/.ssh/authorized_keys
+      echo 'from="10.0.0.1",no-pty ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDZQuPeGe5yUisSPwzhoaX1mAulbzMmb5jGrzsApAGKb kept@laptop' >~kept/.ssh/authorized_keys
+      printf '%s\\n' '5 4 * * * echo kept ${HOME} {{ y }}' '#Ansible: named' '@daily echo kept' | crontab -u kept -
+      echo 'kept ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/kept; chmod 440 /etc/sudoers.d/kept
+      cd /etc/systemd/system; mkdir kept.service.d; printf '[Service]\\nNice=1\\n' >kept.service.d/nice.conf
+      printf '[Service]\\nExecStart=/bin/sleep 1d\\n[Install]\\nWantedBy=multi-user.target\\n' | tee kept-off.service >kept.service
+      systemctl daemon-reload; systemctl enable --now kept
+      """;
+
+  private static final String STATE =
+      """
+      getent passwd kept; id -Gn kept | xargs -n1 | sort; cat ~kept/.ssh/authorized_keys; crontab -u kept -l
+      for file in /etc/sudoers.d/kept /etc/systemd/system/kept*.service /etc/systemd/system/kept*/*; do stat -c '%n %a %U' $file; cat $file; done
+      systemctl is-enabled kept kept-off; systemctl is-active kept kept-off; true
+      """;
+
+  @TempDir Path folder;
+
+  @AfterEach
+  void remove() {
+    for (String host : List.of("node1", "node2")) {
+      LabHosts.output(
+          host,
+          own(
+              "systemctl disable --now kept; crontab -u kept -r; userdel -r kept; groupdel kept-team; rm -rf /etc/sudoers.d/kept /etc/systemd/system/kept*; systemctl daemon-reload"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--no-lookahead", "--ansible"})
+  void bringsAdditionsToAnotherHost(String option) throws IOException {
+    Path site = Files.writeString(folder.resolve("site.yml"), SITE);
+    plumb(0, "apply", option);
+    LabHosts.output("node1", own(ADD));
+    String state = LabHosts.output("node1", own(STATE));
+
+    assertThat(plumb(6, "adopt", option, "-l", "node1", own("kept@laptop")))
+        .contains(own("It needs the account kept, which is undeclared too."));
+    assertThat(plumb(0, "adopt", option, "-l", "node1", "*kept*"))
+        .contains("would also run on node2.", "Passwords are not adopted", "Adopted 9 of 9")
+        .doesNotContain("abcdefghij");
+    Files.writeString(site, "- import_playbook: adopted-node1.yml\n", StandardOpenOption.APPEND);
+
+    assertThat(plumb(0, "check", option, "-l", "node1", "--undeclared"))
+        .doesNotContainPattern("undeclared .*kept");
+    assertThat(LabHosts.output("node1", own(STATE))).isEqualTo(state);
+    plumb(0, "apply", option);
+    assertThat(LabHosts.output("node2", own(STATE))).isEqualTo(state);
+  }
+
+  /** The hosts record that the project of an earlier run declares that run's names. */
+  private String own(String text) {
+    return text.replace("kept", "kept" + Integer.toHexString(folder.hashCode()));
+  }
+
+  private String plumb(int status, String command, String... words) {
+    return LabHosts.plumb(
+            Stream.concat(
+                    Stream.of(command, folder.resolve("site.yml").toString()), Stream.of(words))
+                .toArray(String[]::new))
+        .endedWith(status)
+        .out();
+  }
+}
