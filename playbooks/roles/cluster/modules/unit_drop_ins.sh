@@ -1,6 +1,6 @@
 #!/bin/sh
 # usage: SERVICE [VARIABLES [packaged [DAEMON.JSON]]]    VARIABLES is a pattern for the start of the names that the daemon reads as flags
-# Prints "PATH sets KEY", "PATH adds NAME" and "the process has WORD". "because REASON" says why the daemon may need these lines.
+# Prints "PATH sets KEY", "PATH adds NAME", "PATH limits KEY" and "the process has WORD". "because REASON" says why the daemon may need these lines.
 unit=$1.service own=/etc/systemd/system/$1.service settings=$4
 export variables="$2" packaged="$3"
 show() { systemctl show --property="$1" --value -- "$unit"; }
@@ -32,14 +32,23 @@ compare() {
     /^[#;]/ { next }
     /\\$/ { begun = begun substr($0, 1, length($0) - 1) " "; next }
     { line = begun $0; begun = "" }
-    !match(line, /^[A-Za-z0-9_]+[ \t]*=[ \t]*/) { next }
+    !match(line, /^[A-Za-z0-9_]+[ \t]*=[ \t]*/) { if (NR != FNR) look_for_data(FILENAME, line); next }
     { value = substr(line, RLENGTH + 1); key = line; sub(/[ \t]*=.*/, "", key) }
     NR == FNR { if (key != "Description" && (!ENVIRON["packaged"] || key == "ExecStart")) declared[key]; same[line]; next }
     key ~ /^(ExecStart|Environment|[A-Z0-9_]+)$/ { look_for_data(FILENAME, line) }
-    key ~ /^[A-Z0-9_]+$/ { if (variable(key "=" value) == key) add("adds " key); next }
-    key == "Environment" && variable(value) != "" { add("adds " variable(value)) }
+    key ~ /^[A-Z0-9_]+$/ {
+      if (variable(key "=" value) == key) { add("adds " key); if (gsub(/"/, "", value) % 2) print "because " FILENAME " has a value of several lines" }
+      next
+    }
+    key == "Environment" && variable(value) != "" {
+      add("adds " variable(value))
+      others = " " value
+      gsub("[ \t][\"\047]?(" ENVIRON["variables"] ")[A-Z0-9_]*=", " ", others)
+      if (others ~ /[ \t]["\047]?[A-Z_][A-Z0-9_]*=|[ \t]["\047]?[a-z]+_proxy=/) print "because " FILENAME " has other variables in the same line"
+    }
     key == "EnvironmentFile" && !(line in same) && read_variables(value) && !(key in declared) { add("adds " key) }
     value != "" && key ~ /^(After|Before|Wants|WantedBy|Documentation|Environment|ExecStartPre|Condition.*)$/ { next }
+    !(key in declared) && key ~ /^(CPUQuota|AllowedCPUs|Memory(Max|High|Limit)|IO(Read|Write)(Bandwidth|IOPS)Max)$/ && value != "" && value != "infinity" { add("limits " key) }
     (key in declared) && !(line in same) { add("sets " key) }' "$@"
 }
 

@@ -23,6 +23,8 @@ FILES_PROGRAM = "/usr/local/sbin/notebook-files"
 LAST_BACKUP = Path("/var/lib/plumb-cluster/last-backup.json")
 ETCD_TLS = "/etc/etcd/tls"
 RECENT = 3600
+OWN_CONTAINER = re.compile(r"mesos-.+|calico-node|weave(proxy|plugin)?|jupyter-relay")
+DATA_DIRECTORIES = ("/var/lib/docker", "/var/lib/etcd", "/var/lib/mesos", "/var/lib/zookeeper")
 # In systemd's catalog: a unit has ended, and is restarted automatically.
 RESTART_SCHEDULED = "5eb03494b6584870a536b337290809b3"
 
@@ -99,6 +101,7 @@ class Host:
         self.members: dict[str, list[str]] = {}
         self.restarts: dict[str, int] = {}
         self.crashes: dict[str, int] = {}
+        self.other_containers: list[str] = []
         # The kind of each problem, by its text.
         self.problems: dict[str, str] = {}
         self.parts: dict[str, Any] = dict.fromkeys(("runs_notebook", "url", "files", "last_backup", "backup_max_age", "disks", "certificates"))
@@ -135,6 +138,7 @@ class Host:
             **self.parts,
             "url_is_public": self.settings["proxy_is_public"],
             "crashes": self.crashes,
+            "other_containers": self.other_containers,
             "problems": sorted(self.problems),
             "problem_kinds": self.problems,
         }
@@ -240,6 +244,8 @@ class Host:
             self.parts["runs_notebook"] = self.settings["notebook_image"] in images
             if self.settings["network"] == "calico" and not run("docker", "ps", "--quiet", "--filter=name=^calico-node$", "--filter=status=running"):
                 self.add("calico", "the container calico-node does not run")
+        rows = run("docker", "ps", '--format={{.Names}} {{.Label "com.docker.swarm.service.name"}}').splitlines()
+        self.other_containers = sorted(row.strip() for row in rows if len(row.split()) == 1 and not OWN_CONTAINER.fullmatch(row.strip()))
         self.roles["docker"] = "ok"
 
     def read_swarm(self) -> None:
@@ -275,6 +281,10 @@ class Host:
             command = f"docker service ps --no-trunc {name}"
             running = sum(task["Status"]["State"] == task["DesiredState"] == "running" for task in own)
             wanted = mode["Replicated"]["Replicas"] if "Replicated" in mode else sum(task["DesiredState"] in ("ready", "running") for task in own)
+            if service["Spec"]["TaskTemplate"].get("RestartPolicy", {}).get("Condition", "any") != "any":
+                # Such a service may have done its work.
+                own = [task for task in own if task["Status"]["State"] != "complete"]
+                running += sum(task["ServiceID"] == service["ID"] and task["Status"]["State"] == "complete" for task in tasks)
             if running < wanted:
                 self.add("workload", f"the service {name} has {running} of {wanted} containers. To see why, run there: {command}")
             ends = [docker_time(task["Status"]["Timestamp"]) for task in own if task["Status"]["State"] in ("failed", "complete", "rejected")]
@@ -312,7 +322,9 @@ class Host:
 
     def read_disks(self) -> None:
         paths: dict[int, str] = {}
-        for path in filter(os.path.exists, ("/", "/var/lib", "/var/lib/docker", self.settings["notebook_dir"])):
+        # Docker's own mounts are those of containers.
+        mounts = re.findall(r"^\S+ (/var/lib/(?:etcd|mesos|zookeeper)/\S+) ", Path("/proc/self/mounts").read_text(errors="replace"), re.MULTILINE)
+        for path in filter(os.path.isdir, ("/", "/var/lib", *DATA_DIRECTORIES, self.settings["notebook_dir"], *mounts)):
             paths.setdefault(os.stat(path).st_dev, path)
         usages = {path: shutil.disk_usage(path) for path in paths.values()}
         self.parts["disks"] = [{"path": path, "free": usage.free, "size": usage.total} for path, usage in usages.items()]

@@ -115,6 +115,15 @@ public final class StatusText {
             .map(part -> part + ": " + String.join(", ", members.texts(part))));
     add("Certificates", certificates());
     add("Crashes", crashes());
+    add(
+        "Also running",
+        hosts.entrySet().stream()
+            .filter(host -> !host.getValue().texts("other_containers").isEmpty())
+            .map(
+                host ->
+                    host.getKey()
+                        + ": "
+                        + String.join(", ", host.getValue().texts("other_containers"))));
     List<String> problems = status.texts("problems");
     add(
         "Problems",

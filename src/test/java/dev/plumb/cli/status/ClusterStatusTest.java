@@ -130,4 +130,12 @@ class ClusterStatusTest {
   void doesNotTakeAnEmptyInventoryForAHealthyCluster() {
     assertThat(status.problems()).singleElement().asString().startsWith("no host has reported");
   }
+
+  @Test
+  void namesOtherContainersWithoutAProblem() {
+    reports("a", "{\"other_containers\": [\"one\", \"two\"]}");
+
+    assertThat(StatusText.of(status.json()))
+        .contains("Also running  a: one, two", "Problems      none");
+  }
 }
