@@ -120,7 +120,7 @@ preflight_all_parts:
     download: {url: "${weave_url}", dest: "${weave}", checksum: "${weave_checksum}"}
     needs: weave_checksum
 
-  - if: ${preflight_has.docker?? && jupyter_from == "pip"}
+  - if: ${preflight_has.docker?? && jupyter_from == "pip" && bool(preflight_sources)}
     download: {url: "${preflight_pip_url}", dest: /var/lib/docker/image}
 
   - if: ${preflight_has.zookeeper??}
@@ -184,6 +184,12 @@ preflight_all_parts:
 
   - if: ${stack == "mesos" && preflight_missing_groups?has_content}
     warning: The inventory lacks groups that the stack mesos needs, so their plays do nothing. Add ${preflight_missing_groups?join(", ")}.
+
+  - if: ${preflight_swarm && !groups.proxy??}
+    warning: The inventory has no group proxy, so no host serves the notebook. Add it; an empty one accepts that.
+
+  - if: ${preflight_swarm && preflight_has.docker?? && difference(swarm_managers, groups.docker![])?has_content}
+    problem: swarm_managers has ${difference(swarm_managers, groups.docker![])?join(", ")}, which the group docker lacks.
 
   - if: ${!["mesos", "swarm"]?seq_contains(stack)}
     problem: stack is "${stack}", but must be mesos or swarm.
