@@ -585,6 +585,7 @@ class ArchitectureTest {
           row(
               "reversal",
               "Prune, undo and the review of records, as runs of the engine",
+              "shell",
               "engine..",
               "restore..",
               "project.inventory",

@@ -24,6 +24,7 @@ import dev.plumb.engine.task.EventPublisher;
 import dev.plumb.engine.task.FactsGatherer;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.InventoryUpdater;
+import dev.plumb.engine.task.Preludes;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskMode;
@@ -344,7 +345,8 @@ public final class Engine implements RunExecutor {
             applied,
             undo,
             new Validations(check && options.probes().validates()),
-            services);
+            services,
+            new Preludes());
     return new EngineRun(
         this,
         playbooks,

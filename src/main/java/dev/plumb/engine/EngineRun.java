@@ -156,6 +156,7 @@ public final class EngineRun {
           boolean isComplete = follower.admit(plays) && runPlaysOrEnd(follower);
           follower.afterPlays(plays);
           context.validations().finish(context, shared.hosts(), this::hasStopped);
+          follower.afterValidators();
           if (isComplete
               && context.applied().findsLeftovers()
               && !context.interruption().isRequested()) {

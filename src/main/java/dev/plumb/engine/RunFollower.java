@@ -29,6 +29,9 @@ public interface RunFollower {
   /** Called after the last batch, also if the run has stopped early. */
   void afterPlays(List<PlayRun> plays);
 
+  /** Called when the last validators have run, so that each failure is known. */
+  void afterValidators();
+
   /** Called only if the run has had all tasks of its playbooks, and has reached their end. */
   void afterWholeRun();
 

@@ -69,7 +69,12 @@ public final class TaskRunner {
     this.context = shared.tasks();
   }
 
-  Requests run(TaskInstance instance, List<HostRun> on) {
+  Requests run(TaskInstance instance, List<HostRun> hosts) {
+    List<HostRun> on = context.preludes().run(instance, hosts, this::runTask);
+    return on.isEmpty() ? Requests.NONE : runTask(instance, on);
+  }
+
+  private Requests runTask(TaskInstance instance, List<HostRun> on) {
     if (instance.task().has(ModuleTrait.CONTROLS_PLAY)) {
       return control(instance, on);
     }
@@ -241,6 +246,7 @@ public final class TaskRunner {
 
   boolean needsAllHosts(TaskInstance instance) {
     return instance.runsOnce()
+        || hosts.stream().anyMatch(host -> context.preludes().precede(instance, host))
         || instance.task().inherited().options().throttle().isPresent()
         || instance.task().has(ModuleTrait.CONTROLS_PLAY)
         || instance.task().has(ModuleTrait.CHANGES_INVENTORY)

@@ -142,12 +142,13 @@ public final class PathThings {
   /** Returns the path that a link leads to; empty for other things. */
   public static Optional<String> target(Thing link) {
     return link.isPath() && link.value().startsWith("link ")
-        ? Optional.of(
-            Path.of(link.file())
-                .resolveSibling(link.value().substring("link ".length()))
-                .normalize()
-                .toString())
+        ? Optional.of(target(link.file(), link.value().substring("link ".length())))
         : Optional.empty();
+  }
+
+  /** Returns the absolute path of a link's target. */
+  public static String target(String link, String written) {
+    return Path.of(link).resolveSibling(written).normalize().toString();
   }
 
   /** Returns the identity of the thing at a path. */

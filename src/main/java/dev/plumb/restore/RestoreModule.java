@@ -24,8 +24,9 @@ public record RestoreModule(ModuleRegistry modules)
 
   /**
    * @param secret whether the thing may hold a secret
+   * @param needsCopy whether it fails unless the former state is saved
    */
-  public record Spec(Restoration item, boolean secret) implements StatesEffects {
+  public record Spec(Restoration item, boolean secret, boolean needsCopy) implements StatesEffects {
 
     @Override
     public void stateEffects(StatedEffects effects) {
@@ -103,6 +104,9 @@ public record RestoreModule(ModuleRegistry modules)
   @Override
   public Optional<Restoration.Outlook> after(
       Spec spec, Restoration.Outlook found, Spec other, Restoration.Outlook expected) {
+    if (spec.needsCopy() != other.needsCopy()) {
+      return Optional.empty();
+    }
     if (spec.item() instanceof FormerFile && other.item() instanceof FormerFile) {
       return Optional.of(found);
     }

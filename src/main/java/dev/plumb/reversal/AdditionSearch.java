@@ -20,6 +20,7 @@ import dev.plumb.project.playbook.Play;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
 import dev.plumb.restore.Thing;
+import dev.plumb.restore.place.Addition;
 import dev.plumb.restore.place.Census;
 import dev.plumb.restore.place.Places;
 import dev.plumb.state.Probe;
@@ -30,6 +31,7 @@ import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +63,8 @@ final class AdditionSearch {
   private final Map<HostName, List<String>> problems = new ConcurrentHashMap<>();
   private final Set<List<Object>> onlyListed = ConcurrentHashMap.newKeySet();
   private final Queue<Places> usualPlaces = new ConcurrentLinkedQueue<>();
+  private final Queue<Addition> leftoverMembers = new ConcurrentLinkedQueue<>();
+  private final Map<HostName, List<String>> missing = new ConcurrentHashMap<>();
   private final Map<HostName, Places> exclusive = new ConcurrentHashMap<>();
 
   /**
@@ -200,7 +205,10 @@ final class AdditionSearch {
       named.directories().forEach(host.coverage()::listTreesAround);
       census(host, named, as, why -> addProblem(host, why))
           .ifPresent(
-              census -> new CensusMerge(run, host, survey, as, named, census, all).add(removes));
+              census -> {
+                new CensusMerge(run, host, survey, as, named, census, all).add(removes);
+                missing.put(host.name(), census.missing());
+              });
     }
     if (listsUsual) {
       Places excepting = places.orElse(Places.USUAL);
@@ -224,6 +232,10 @@ final class AdditionSearch {
               census -> {
                 Map<String, Candidate> more = new LinkedHashMap<>(all);
                 new CensusMerge(run, host, survey, as, excepting, census, more).add(false);
+                // A prune would remove these once their group is exclusive.
+                more.values().stream()
+                    .filter(each -> !each.isForeign() && each.now().kind().equals(Thing.MEMBERSHIP))
+                    .forEach(each -> each.addition().ifPresent(leftoverMembers::add));
                 more.keySet().removeAll(all.keySet());
                 more.values().forEach(each -> onlyListed.add(List.of(host.name(), each.key())));
                 all.putAll(more);
@@ -280,7 +292,7 @@ final class AdditionSearch {
       case NOTHING, KNOWN -> named;
       case SUDO_OF_LOGIN -> named.keptBy(KeepRule.OWN_LOGIN);
       case POSSIBLE_KEY -> found.isForeign() ? named.keptBy(KeepRule.LOGIN_UNKNOWN) : named;
-      case PRIMARY_GROUP -> named.keptBy(KeepRule.NOT_REMOVABLE);
+      case PRIMARY_GROUP, OTHER_SOURCE -> named.keptBy(KeepRule.NOT_REMOVABLE);
     };
   }
 
@@ -333,8 +345,82 @@ final class AdditionSearch {
     return plays(host).getLast();
   }
 
-  /** Returns the variable that would watch the usual places of the hosts. */
-  Optional<String> suggestion() {
-    return usualPlaces.stream().reduce(Places::and).map(Places::asVariable);
+  /** Warns of each place that none of its hosts has, unless an apply may still make it. */
+  void warnOfMissingPlaces() {
+    Map<Place, List<HostName>> byVariable =
+        missing.keySet().stream()
+            .sorted()
+            .collect(Collectors.groupingBy(this::placeOf, LinkedHashMap::new, Collectors.toList()));
+    byVariable.forEach(
+        (place, hosts) -> {
+          boolean isPending =
+              context.mode().check()
+                  && hosts.stream()
+                      .map(host -> run.host(host).orElseThrow().summary())
+                      .anyMatch(counts -> counts.changed() + counts.unknown() > 0);
+          missing.getOrDefault(hosts.getFirst(), List.of()).stream()
+              .distinct()
+              .filter(name -> !isPending && !Places.isUsual(name))
+              .filter(
+                  name ->
+                      hosts.stream()
+                          .allMatch(host -> missing.getOrDefault(host, List.of()).contains(name)))
+              .forEach(
+                  name ->
+                      context
+                          .events()
+                          .warn(
+                              Diagnostic.warning(
+                                  "Place matches nothing",
+                                  place,
+                                  "\"%s\" names %s, which is not on %s, so nothing is watched there. %s"
+                                      .formatted(
+                                          Places.VARIABLE,
+                                          name,
+                                          Samples.of(hosts.stream().map(HostName::value).toList()),
+                                          name.contains(",")
+                                              ? "Write several names as a list: [one, two]"
+                                              : name.equals("the user all")
+                                                  ? "For all users, write \"*\"."
+                                                  : "Check its spelling."))));
+        });
+  }
+
+  /**
+   * Returns the variable that would watch the usual places, and with which a prune removes nothing
+   * more.
+   */
+  Optional<String> suggestion(Map<HostName, List<Candidate>> found) {
+    Map<String, String> remarks = new LinkedHashMap<>();
+    exclusive.values().stream()
+        .flatMap(own -> own.except().stream())
+        .sorted()
+        .forEach(pattern -> remarks.put(pattern, ""));
+    Stream.concat(
+            found.values().stream()
+                .flatMap(List::stream)
+                .filter(Candidate::isForeign)
+                .flatMap(each -> each.addition().stream()),
+            leftoverMembers.stream())
+        .sorted(
+            Comparator.comparing((Addition each) -> !each.thing().grantsAccess())
+                .thenComparing(each -> each.thing().describe()))
+        .forEach(
+            each ->
+                remarks.merge(
+                    context.events().withoutSecrets(each.exception()),
+                    each.remark(),
+                    (one, other) -> one.contains(other) ? one : one + "; " + other));
+    // The places of only some hosts may have unseen things on the others.
+    List<Places> own =
+        found.keySet().stream()
+            .map(host -> exclusive.getOrDefault(host, Places.USUAL).excepting(List.of()))
+            .distinct()
+            .toList();
+    return Stream.concat(
+            usualPlaces.stream(),
+            own.stream().filter(_ -> own.size() == 1 && !exclusive.isEmpty() && listsUsual))
+        .reduce(Places::and)
+        .map(places -> places.excepting(List.copyOf(remarks.keySet())).asVariable(remarks));
   }
 }

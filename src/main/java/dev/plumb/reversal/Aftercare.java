@@ -10,6 +10,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.task.EventPublisher;
+import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.project.playbook.Play;
@@ -33,6 +34,9 @@ public final class Aftercare implements RunFollower {
   private final Protection protection;
   private final Optional<AdditionSearch> additions;
   private final Consumer<LeftoverSearch> atEnd;
+  private Optional<ProjectScope> project = Optional.empty();
+  private Optional<Reversal.Prune> prune = Optional.empty();
+  private Optional<Renames> renames = Optional.empty();
 
   /**
    * Follows a run that lacks the other playbooks of its project, so it cannot know what is
@@ -46,6 +50,7 @@ public final class Aftercare implements RunFollower {
             LeftoverSearch.publish(
                 search.find(Optional.empty()),
                 !run.shared().tasks().mode().check(),
+                Optional.empty(),
                 Optional.empty(),
                 run.shared().tasks().events()));
   }
@@ -63,26 +68,39 @@ public final class Aftercare implements RunFollower {
   /**
    * Follows a run, and also reports what is undeclared.
    *
-   * @param others reads the other playbooks of the project, which only a host with an addition
-   *     needs
+   * @param project only a host with an addition needs its other playbooks
    * @param listsUsual whether to list the usual places too
    */
-  public static Aftercare withAdditions(
-      EngineRun run, Supplier<List<OtherPlaybook>> others, boolean listsUsual) {
+  public static Aftercare withAdditions(EngineRun run, ProjectScope project, boolean listsUsual) {
     AdditionSearch additions = new AdditionSearch(run, listsUsual);
-    return new Aftercare(
-        run,
-        Optional.of(additions),
-        search -> {
-          SortedMap<HostName, List<Candidate>> found = search.find(Optional.empty());
-          consult(run, others, found);
-          TaskContext context = run.shared().tasks();
-          if (context.mode().check()) {
-            publishDrift(run, additions, found);
-          }
-          LeftoverSearch.publish(
-              found, !context.mode().check(), additions.suggestion(), context.events());
-        });
+    Aftercare follower =
+        new Aftercare(
+            run,
+            Optional.of(additions),
+            search -> {
+              SortedMap<HostName, List<Candidate>> found = search.find(Optional.empty());
+              consult(run, project.others(), found);
+              additions.warnOfMissingPlaces();
+              Optional<String> suggestion = additions.suggestion(found);
+              TaskContext context = run.shared().tasks();
+              if (context.mode().check()) {
+                publishDrift(run, additions, found);
+              }
+              LeftoverSearch.publish(
+                  found,
+                  !context.mode().check(),
+                  suggestion,
+                  Optional.of(project.arguments()),
+                  context.events());
+            });
+    follower.project = Optional.of(project);
+    return follower;
+  }
+
+  /** Lets the run remove what its tasks replace, if a prune follows it. */
+  public Aftercare replacing(Optional<Reversal.Prune> next) {
+    prune = next;
+    return this;
   }
 
   static void consult(
@@ -152,13 +170,24 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public boolean admit(List<PlayRun> plays) {
+    renames = prune.filter(_ -> !plays.isEmpty()).flatMap(each -> Renames.prepare(run, each));
+    renames.ifPresent(each -> protection.failures().undoAlso(each::hasPruned));
     if (isSafeApply()
         && !plays.isEmpty()
-        && !Preflight.admit(run, plays.getFirst().target().play())) {
+        && !Preflight.admit(
+            run,
+            plays.getFirst().target().play(),
+            check -> renames.ifPresent(each -> each.showTo(check)))) {
       return false;
     }
     protection.begin();
     return true;
+  }
+
+  @Override
+  public void afterValidators() {
+    renames.ifPresent(Renames::warnOfFailures);
+    project.filter(_ -> prune.isEmpty()).ifPresent(scope -> RenameAdvice.publish(run, scope));
   }
 
   private boolean isSafeApply() {
@@ -189,6 +218,14 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public Optional<UndoRecorder.End> endOfLog(Set<HostName> hosts) {
-    return protection.failures().end(hosts);
+    // Without these settings, only the removal of a replaced leftover has begun a log.
+    RecordOptions options = run.options().records();
+    boolean isUnwanted =
+        options.keepUndo() == 0
+            && !options.isGuarded()
+            && renames.isPresent()
+            && !run.shared().tasks().interruption().isRequested()
+            && hosts.stream().flatMap(host -> run.host(host).stream()).noneMatch(HostRun::isFailed);
+    return isUnwanted ? Optional.of(UndoRecorder.End.DISCARDED) : protection.failures().end(hosts);
   }
 }

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ final class FailureUndo {
   private final Set<HostName> restored = new HashSet<>();
   private final Map<HostName, String> lastUndone = new HashMap<>();
   private @Nullable List<HostRun> failedAtEnd;
+  private Predicate<HostName> lacksSuccessor = _ -> false;
 
   FailureUndo(EngineRun run) {
     this.run = run;
@@ -57,6 +59,11 @@ final class FailureUndo {
     this.context = run.shared().tasks();
     this.options = run.options().records();
     this.outages = run.outages();
+  }
+
+  /** Counts each failure of some hosts as harm: they have lost a leftover for its successor. */
+  void undoAlso(Predicate<HostName> hosts) {
+    lacksSuccessor = hosts;
   }
 
   boolean hasLog(HostRun host) {
@@ -85,7 +92,10 @@ final class FailureUndo {
   /** Returns the hosts to undo because something that worked before is broken. */
   List<HostRun> harmful(Collection<HostRun> hosts) {
     return undoable(hosts)
-        .filter(host -> !host.isUnreachable() && outages.isHarmful(host))
+        .filter(
+            host ->
+                !host.isUnreachable()
+                    && (outages.isHarmful(host) || lacksSuccessor.test(host.name())))
         .toList();
   }
 

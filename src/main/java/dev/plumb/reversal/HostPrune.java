@@ -108,7 +108,8 @@ final class HostPrune {
               new RestoreCall(
                   as,
                   new Restoration.OfThing(each.now(), each.now().with(Thing.ABSENT)),
-                  each.entry().hasSecret()));
+                  each.entry().hasSecret(),
+                  each.isForeign() && !each.isNamed()));
       each.entry()
           .uses()
           .forEach(use -> use.handlers().forEach(marker -> removal.handlers().put(marker, as)));

@@ -26,6 +26,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.EventPublisher;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.undo.UndoSpace;
 import dev.plumb.engine.vars.Moment;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
@@ -49,6 +50,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,7 +63,7 @@ record LeftoverSearch(
     boolean isLimited,
     Optional<AdditionSearch> additions) {
 
-  private record Seen(List<Candidate> leftovers, List<String> mentions) {}
+  private record Seen(List<Candidate> leftovers, List<String> mentions, long free) {}
 
   static LeftoverSearch of(EngineRun run) {
     return new LeftoverSearch(
@@ -264,6 +266,7 @@ record LeftoverSearch(
             .collect(Collectors.toSet());
     List<Candidate> found = new ArrayList<>(inspected.getOrDefault(false, List.of()));
     Mentions mentions = new Mentions(paths);
+    Map<DriftTracker.Owner, Long> free = new HashMap<>();
     for (DriftTracker.Owner owner : probed.stream().map(Candidate::owner).distinct().toList()) {
       Probe<List<Candidate>> probe =
           Probe.all(
@@ -276,16 +279,25 @@ record LeftoverSearch(
           context.mode().check() && !paths.isEmpty()
               ? mentions.probe(survey.declaredFiles())
               : Probe.constant(List.of());
+      Probe<Long> space =
+          probed.stream().anyMatch(Candidate::isForeign)
+              ? UndoSpace.FREE
+              : Probe.constant(Long.MAX_VALUE);
       switch (owner
           .session()
           .queryNow(
               RoundTrip.Cause.LAST_APPLIED,
               owner.as(),
               Probe.combine(
-                  RecordUsers.TRUSTED, probe, texts, (_, seen, words) -> new Seen(seen, words)))) {
+                  RecordUsers.TRUSTED,
+                  probe,
+                  texts,
+                  space,
+                  (_, seen, words, bytes) -> new Seen(seen, words, bytes)))) {
         case Reading.Observed<Seen>(Seen seen) -> {
           found.addAll(seen.leftovers());
           mentions.add(seen.mentions());
+          free.put(owner, seen.free());
         }
         case Reading.Unreadable<Seen>(String why) -> {
           context.events().warn(unknown(host, why));
@@ -304,6 +316,7 @@ record LeftoverSearch(
                 ? survey.need(each, false).map(each::keptFor).orElse(each)
                 : each.keptBy(KeepRule.OTHER_CONNECTION));
     mentions.apply(found);
+    Copies.keepUnsaved(found, free);
     return Optional.of(found);
   }
 
@@ -326,11 +339,13 @@ record LeftoverSearch(
 
   /**
    * @param suggestion the variable that would make the listed places exclusive
+   * @param arguments those of a command for the same playbooks and hosts
    */
   static void publish(
       SortedMap<HostName, List<Candidate>> found,
       boolean isBrief,
       Optional<String> suggestion,
+      Optional<Supplier<String>> arguments,
       EventPublisher events) {
     List<Leftover> all = new ArrayList<>();
     found.forEach(
@@ -339,7 +354,12 @@ record LeftoverSearch(
                 .filter(each -> !each.now().isAbsent())
                 .forEach(each -> all.add(each.on(host))));
     if (!all.isEmpty() || suggestion.isPresent()) {
-      events.publish(new Event.LeftoversFound(all, isBrief, suggestion));
+      events.publish(
+          new Event.LeftoversFound(
+              all,
+              isBrief,
+              suggestion,
+              arguments.flatMap(each -> Leavers.command(found.values(), each))));
     }
   }
 }

@@ -22,6 +22,7 @@ import dev.plumb.project.playbook.Play;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The silent check before a safe apply. Only a validator's rejection and an outdated checkout stop
@@ -31,14 +32,18 @@ final class Preflight {
 
   private Preflight() {}
 
-  /** Fails the hosts that an apply must leave alone, and returns whether it can begin. */
-  static boolean admit(EngineRun run, Play first) {
-    Stage check = check(run);
+  /**
+   * Fails the hosts that an apply must leave alone, and returns whether it can begin.
+   *
+   * @param before gets the check before it runs
+   */
+  static boolean admit(EngineRun run, Play first, Consumer<EngineRun> before) {
+    Stage check = check(run, before);
     run.inventory().forgetAdditions();
     return admit(check, run.shared(), first);
   }
 
-  private static Stage check(EngineRun run) {
+  private static Stage check(EngineRun run, Consumer<EngineRun> before) {
     TaskContext context = run.shared().tasks();
     return Stage.of(
         TaskResult::isFailure,
@@ -49,6 +54,7 @@ final class Preflight {
                   run.options().validating(),
                   RunHooks.NONE.recording(context.applied().checkout()),
                   sink);
+          before.accept(check);
           context.validations().continueAfter(check.shared().tasks().validations());
           try {
             check.run(List.of());

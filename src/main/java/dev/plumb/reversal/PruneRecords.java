@@ -22,7 +22,7 @@ import java.util.Set;
  *
  * @param listed the records as they were when the leftovers were listed
  */
-record PruneRecords(TaskContext context, DriftTracker listed, List<String> forgotten) {
+record PruneRecords(TaskContext context, DriftTracker listed) {
 
   private static DriftTracker.Owner owner(HostPrune host, Candidate leftover) {
     return new DriftTracker.Owner(host.host().session(), leftover.owner().as());
@@ -36,7 +36,7 @@ record PruneRecords(TaskContext context, DriftTracker listed, List<String> forgo
                 each.goes()
                     || (each.owner().session().target().equals(host.host().session().target())
                         && ((each.now().isAbsent() && each.stays().isEmpty())
-                            || each.matches(forgotten))))
+                            || each.isForgotten())))
         .toList();
   }
 
@@ -91,7 +91,7 @@ record PruneRecords(TaskContext context, DriftTracker listed, List<String> forgo
     for (Candidate leftover : settled(host)) {
       Ledger ledger = context.applied().ledger(owner(host, leftover));
       ledger.of(Ledger.thingOf(leftover.key())).keySet().forEach(ledger::remove);
-      if (leftover.matches(forgotten)) {
+      if (leftover.isForgotten()) {
         // A file with a forgotten part or link is no longer plumb's alone.
         keysOfFile(leftover, ledger).forEach(ledger::remove);
       }

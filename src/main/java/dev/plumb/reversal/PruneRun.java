@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 
 /** A prune: lists, asks, removes, checks again, and only then runs handlers. */
 final class PruneRun {
-  private static final String TASK = "prune";
+  static final String TASK = "prune";
 
   private final EngineRun run;
   private final Reversal.Prune prune;
@@ -54,6 +54,9 @@ final class PruneRun {
   private final Set<HostName> unverified = new TreeSet<>();
 
   private final Set<HostName> pruned = new HashSet<>();
+
+  /** The hosts whose log has the only copy of something that plumb did not make. */
+  private final Set<HostName> withCopies = new HashSet<>();
 
   PruneRun(EngineRun run, Reversal.Prune prune, RecordOptions options, ProjectChecks checks) {
     this.run = run;
@@ -100,7 +103,7 @@ final class PruneRun {
     }
     check.requireKnownHosts();
     if (!found.values().stream().allMatch(List::isEmpty)) {
-      prune.others().get().stream()
+      prune.project().others().get().stream()
           .takeWhile(_ -> !context.interruption().isRequested())
           .forEach(other -> checks.consult(other, found));
     }
@@ -153,6 +156,7 @@ final class PruneRun {
   private Optional<UndoRecorder.End> endOfLog(Set<HostName> hosts) {
     boolean isNeeded =
         !Collections.disjoint(unverified, hosts)
+            || !Collections.disjoint(withCopies, hosts)
             || (options.isGuarded()
                 && !Collections.disjoint(pruned, hosts)
                 && (context.interruption().isRequested() || protection.failures().needsLog(hosts)))
@@ -185,6 +189,7 @@ final class PruneRun {
               LeftoverSearch.of(check).survey(checked, List.of()),
               leftovers);
         }
+        Leavers.settle(leftovers);
         hosts.add(new HostPrune(each, leftovers));
       } else if (checked.isFailed()) {
         each.host()
@@ -193,7 +198,8 @@ final class PruneRun {
         each.host().count(Status.REFUSED, Excuse.NONE);
       }
     }
-    LeftoverSearch.publish(found, false, Optional.empty(), context.events());
+    LeftoverSearch.publish(
+        found, false, Optional.empty(), Optional.of(prune.project().arguments()), context.events());
     List<Restorations.Work> planned = hosts.stream().map(HostPrune::removingAll).toList();
     int count = planned.stream().mapToInt(each -> each.calls().size()).sum();
     if (context.mode().check()) {
@@ -260,8 +266,7 @@ final class PruneRun {
   private void remove(List<HostPrune> all, EngineRun check) {
 
     context.undo().start(() -> context.undo().describe(SavedRun.PRUNE, ""));
-    PruneRecords records =
-        new PruneRecords(context, check.shared().tasks().applied(), prune.forgotten());
+    PruneRecords records = new PruneRecords(context, check.shared().tasks().applied());
     Set<HostPrune> locked = ConcurrentHashMap.newKeySet();
     forEach(
         all,
@@ -282,6 +287,9 @@ final class PruneRun {
     removed.stream()
         .filter(each -> !each.calls().isEmpty())
         .forEach(each -> pruned.add(each.host().name()));
+    done.stream()
+        .filter(each -> each.removals(true).stream().anyMatch(Candidate::isForeign))
+        .forEach(each -> withCopies.add(each.host().name()));
     if (!context.interruption().isRequested()) {
       forEach(done, records::end);
       restorations.findHandlers(removed, check.plays(), context.events()::warn);

@@ -264,9 +264,6 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
   }
 
   void runCalls(String name, List<Work> all) {
-    RestoreModule module = new RestoreModule(modules);
-    Task task =
-        Task.plain(name, Value.nothing(), Place.NONE, new ModuleRegistry(List.of()), Set.of(), ".");
     Map<Place, List<Work>> byPlay =
         all.stream()
             .filter(work -> !work.calls().isEmpty())
@@ -275,27 +272,35 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
                     work -> work.play().place(), LinkedHashMap::new, Collectors.toList()));
     for (List<Work> together : byPlay.values()) {
       Play play = together.getFirst().play();
-      TaskInstance instance = TaskInstance.of(play, List.of(task)).getFirst();
-      for (Work work : together) {
-        List<PreparedTask.Item> items = new ArrayList<>();
-        work.calls()
-            .forEach(
-                call ->
-                    items.add(
-                        new PreparedTask.Item.Ready(
-                            ModuleCall.of(
-                                instance,
-                                items.size(),
-                                call.item().describe().replace("\n", "\\n"),
-                                module,
-                                new RestoreModule.Spec(call.item(), call.secret()),
-                                call.as(),
-                                call.isHidden()))));
-        work.host().prepared().provide(instance, items);
-      }
+      TaskInstance instance = task(name, play, together);
       // The items can be of any play of the host, and the last one only gives the connection.
       newRun(play, together, List.of(instance)).run(hasOnePlay ? play.name() : name, false);
     }
+  }
+
+  /** Returns a task of a play whose items on each host are the calls of its work. */
+  TaskInstance task(String name, Play play, List<Work> all) {
+    RestoreModule module = new RestoreModule(modules);
+    Task task =
+        Task.plain(name, Value.nothing(), Place.NONE, new ModuleRegistry(List.of()), Set.of(), ".");
+    TaskInstance instance = TaskInstance.of(play, List.of(task)).getFirst();
+    for (Work work : all) {
+      List<PreparedTask.Item> items = new ArrayList<>();
+      for (RestoreCall call : work.calls()) {
+        items.add(
+            new PreparedTask.Item.Ready(
+                ModuleCall.of(
+                    instance,
+                    items.size(),
+                    call.item().describe().replace("\n", "\\n"),
+                    module,
+                    new RestoreModule.Spec(call.item(), call.secret(), call.needsCopy()),
+                    call.as(),
+                    call.isHidden())));
+      }
+      work.host().prepared().provide(instance, items);
+    }
+    return instance;
   }
 
   void runHandlers(List<Work> all, List<PlayRun> plays) {

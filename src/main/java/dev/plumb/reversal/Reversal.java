@@ -5,7 +5,6 @@ import dev.plumb.project.playbook.Play;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 
 /** What a run does in place of the tasks of its playbooks. */
 public sealed interface Reversal {
@@ -13,20 +12,19 @@ public sealed interface Reversal {
    * @param named what is to go although it goes only by name
    * @param forgotten what is to stay, and is no longer to be listed
    * @param confirms whether to remove so many things
-   * @param others reads the other playbooks of the project
    * @param onlyDrift whether leftovers stay, unless a check reports them as drift
    */
   record Prune(
       List<String> named,
       List<String> forgotten,
       IntPredicate confirms,
-      Supplier<List<OtherPlaybook>> others,
+      ProjectScope project,
       boolean onlyDrift)
       implements Reversal {
 
-    /** Returns a prune that asks nothing, and removes nothing by name. */
-    public static Prune unattended(Supplier<List<OtherPlaybook>> others, boolean onlyDrift) {
-      return new Prune(List.of(), List.of(), _ -> true, others, onlyDrift);
+    /** Returns a prune of drift, which asks nothing. */
+    public static Prune ofDrift(ProjectScope project) {
+      return new Prune(List.of(), List.of(), _ -> true, project, true);
     }
   }
 

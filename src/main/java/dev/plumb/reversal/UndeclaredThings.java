@@ -83,7 +83,9 @@ public record UndeclaredThings(
             path,
             "",
             Duration.ZERO,
-            Addition.Need.NOTHING);
+            Addition.Need.NOTHING,
+            0,
+            "");
     return survey.judge(found, List.of()).isEmpty();
   }
 }

@@ -1,6 +1,7 @@
 package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -245,7 +246,7 @@ class ExclusivePlacesTest extends TeamFixture {
 
     assertThat(plumb(0, "check site.yml --undeclared"))
         .contains("plumb_exclusive:")
-        .endsWith("accounts: true\n");
+        .contains("accounts: true\n");
   }
 
   @Test
@@ -261,5 +262,111 @@ class ExclusivePlacesTest extends TeamFixture {
 
     apply("include_vars: places.yml", "a");
     assertThat(plumb(2, "check site.yml")).contains("file ~d/added");
+  }
+
+  @Test
+  void savesACopyWithoutKeepUndo() {
+    sh("sed -i /keep_undo/d plumb.yml");
+    apply(SITE);
+    sh("echo only >~d/hand");
+
+    plumb(0, "apply site.yml --safe --prune");
+    assertThat(entries()).containsExactly("site");
+
+    plumb(0, "undo last");
+    assertThat(top.resolve("h/d/hand")).hasContent("only");
+  }
+
+  @Test
+  void keepsWhatExceedsTheLimitOfARunUntilItIsNamed() {
+    apply(SITE);
+    sh("cd ~d; mkdir sub; truncate -s 110M sub/dump; touch small");
+
+    assertThat(plumb(2, "check site.yml"))
+        .contains("undeclared, stays", "a run saves at most 100 MiB");
+    plumb(0, "apply site.yml --prune");
+    assertThat(entries()).containsExactlyInAnyOrder("site", "sub");
+
+    plumb(0, "apply site.yml --prune --also ~d/sub/dump");
+    assertThat(entries()).containsExactly("site");
+  }
+
+  @Test
+  void removesNothingIfTheCopyFailsAfterAll() {
+    apply(SITE);
+    sh("echo only >~d/hand; mv %1$s/undo ~undo; ln -s ~undo %1$s/undo".formatted(STATE));
+    try {
+      assertThat(plumb(3, "prune site.yml -y")).contains("No copy could be saved");
+    } finally {
+      sh("rm %1$s/undo; mv ~undo %1$s/undo".formatted(STATE));
+    }
+
+    assertThat(top.resolve("h/d/hand")).hasContent("only");
+  }
+
+  @Test
+  void takesALinkToADeclaredFileForDeclared() {
+    apply("copy: {dest: ~available, content: x}", "copy: {dest: ~dropped, content: x}");
+    sh(
+        "cd ~d; touch ~other; ln -s ../available relative; ln -s ~available absolute; ln -s ~other other; ln -s .. parent; ln -s ~dropped dropped");
+    apply("copy: {dest: ~available, content: x}");
+
+    prune();
+
+    assertThat(entries()).containsExactlyInAnyOrder("relative", "absolute");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "directories: '~d, ~e'",
+        "directories: [~D]",
+        "authorized_keys: [all]",
+        "authorized_keys: 'root, daemon'",
+        "crontabs: [Root]",
+        "groups: [Sudo]"
+      })
+  void warnsOfAPlaceThatMatchesNothing(String places) {
+    apply(SITE);
+    at.write("group_vars/all.yml", onHost("plumb_exclusive: {" + places + "}"));
+
+    assertThat(plumb(0, "check site.yml")).contains("Place matches nothing", "all.yml");
+  }
+
+  @Test
+  void acceptsAMissingPlaceThatIsUsualOrThatATaskMakes() {
+    at.write(
+        "group_vars/all.yml", onHost("plumb_exclusive: {directories: [~new, /etc/httpd/conf.d]}"));
+    declare("file: {path: ~new, state: directory}");
+
+    assertThat(plumb(2, "check site.yml") + plumb(0, "apply site.yml")).doesNotContain("Warning");
+  }
+
+  @Test
+  void suggestsAVariableWithWhichNothingIsDrift() {
+    assumeTrue(
+        System.getProperty("user.name").equals("root"), "only root can read the usual places");
+    apply(SITE);
+    sh("cd ~d; touch kept \"it's\" '${x}' '<#if>' '{{ x }}' '*' 'two\nlines'");
+
+    String variable =
+        plumb(2, "check site.yml --undeclared").split("(?m)^(?= +plumb_exclusive:)")[1];
+    at.write(
+        "group_vars/all.yml",
+        onHost(variable.stripIndent().replace("~d", "\0").replace("~", "?").replace("\0", "~d")));
+
+    assertThat(variable).contains("authorized_keys: ['*']", "crontabs: ['*', /etc/crontab]");
+    plumb(0, "check site.yml");
+    sh("touch ~d/later");
+    assertThat(plumb(2, "check site.yml")).contains("~d/later");
+  }
+
+  @Test
+  void hidesOnlyTheItemOfAHiddenTask() {
+    sh("touch ~keys");
+    apply("a", "page", "{lineinfile: {path: ~keys, line: a line}, no_log: true}");
+    apply("a");
+
+    assertThat(prune()).contains("prune (item ~page)");
   }
 }

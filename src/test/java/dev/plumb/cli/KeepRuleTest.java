@@ -37,7 +37,8 @@ class KeepRuleTest extends TeamFixture {
         "OTHER_CONNECTION",
         "REFUSED",
         "OWN_LOGIN",
-        "LOGIN_UNKNOWN"
+        "LOGIN_UNKNOWN",
+        "HOME_OF_REMOVED"
       })
   void keepsItsThing(KeepRule rule) {
     String options = arrange(rule);
@@ -73,6 +74,10 @@ class KeepRuleTest extends TeamFixture {
         at.write("group_vars/all.yml", onHost("plumb_exclusive: {directories: [~.]}"));
         sh("tar -C ~. -cf tree.tar a; touch ~b");
         apply("a", "unarchive: {src: ../tree.tar, dest: ~., creates: ~a}");
+      }
+      case NO_COPY -> {
+        at.write("group_vars/all.yml", onHost("plumb_exclusive: {directories: [~.]}"));
+        sh("truncate -s 110M ~b");
       }
       case HOST_NOT_APPLIED -> {
         apply("b");

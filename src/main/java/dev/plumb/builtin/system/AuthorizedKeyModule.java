@@ -164,6 +164,17 @@ public final class AuthorizedKeyModule
     }
   }
 
+  /** A prune removes one line, and leaves the file's owner, mode and link as they are. */
+  private final boolean onlyEdits;
+
+  public AuthorizedKeyModule() {
+    this(false);
+  }
+
+  private AuthorizedKeyModule(boolean onlyEdits) {
+    this.onlyEdits = onlyEdits;
+  }
+
   private static boolean isUrl(String key) {
     return key.strip().matches("(https?|file)://\\S+");
   }
@@ -343,7 +354,7 @@ public final class AuthorizedKeyModule
     }
     List<Change> changes = new ArrayList<>();
     Permissions owner =
-        found.group().isEmpty()
+        onlyEdits || found.group().isEmpty()
             ? Permissions.NONE
             : new Permissions(
                 Optional.empty(),
@@ -430,13 +441,13 @@ public final class AuthorizedKeyModule
   }
 
   /** A removed key may be the one that plumb logs in with: then the host takes the change back. */
-  private static List<Step> confirmed(
-      RemotePath path, Permissions owner, Bytes text, boolean follow) {
+  private List<Step> confirmed(RemotePath path, Permissions owner, Bytes text, boolean follow) {
     FileOptions options =
         new FileOptions(
             path, owner, new WriteOptions(false, false), Optional.empty(), false, follow);
     Command fill =
-        PlacementScript.withHooks("authorized keys", FILL, "", options, Optional.of(MODE));
+        PlacementScript.withHooks(
+            "authorized keys", FILL, "", options, Optional.of(MODE).filter(_ -> !onlyEdits));
     return ConfirmedChange.steps(
         SAVE.command(path.value()), fill.withInput(text), fill, Duration.ofSeconds(30));
   }
@@ -505,12 +516,12 @@ public final class AuthorizedKeyModule
     List<String> detail = Words.split(left.detail());
     return ProbedCall.restoring(
         left,
-        this,
+        new AuthorizedKeyModule(true),
         Value.object(
             "user",
             detail.get(0),
             "follow",
-            detail.get(1),
+            true,
             "path",
             left.file(),
             "key",

@@ -2,6 +2,7 @@ package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectSettings;
+import dev.plumb.cli.option.RunWords;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.VarsPrompts;
@@ -14,6 +15,7 @@ import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.reversal.OtherPlaybook;
+import dev.plumb.reversal.ProjectScope;
 import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.YamlReader;
@@ -123,5 +125,11 @@ record OtherPlaybooks(HostOptions hosts, ProcessEnvironment environment) {
             hosts.vault(),
             hosts.project(),
             environment));
+  }
+
+  /** Returns the project around the playbooks of a run. */
+  public ProjectScope around(List<Playbook> playbooks) {
+    return new ProjectScope(
+        () -> beside(playbooks), () -> RunWords.ofSameProject(hosts.words(), environment));
   }
 }

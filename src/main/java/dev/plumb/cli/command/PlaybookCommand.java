@@ -34,7 +34,7 @@ import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.PlaybookLoader;
 import dev.plumb.report.terminal.DriftAdvice;
 import dev.plumb.reversal.Aftercare;
-import dev.plumb.reversal.OtherPlaybook;
+import dev.plumb.reversal.ProjectScope;
 import dev.plumb.reversal.Reversal;
 import dev.plumb.tool.history.RunHistory;
 import dev.plumb.tool.savedplan.PlanUse;
@@ -54,6 +54,8 @@ import picocli.CommandLine.ParseResult;
 public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Options> {
 
   static final String PRUNE = "--prune";
+  static final String ALSO = "--also";
+  static final String FORGET = "--forget";
   private static final String UNDECLARED = "--undeclared";
 
   /**
@@ -122,6 +124,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       Flags.flag(
           spec, "Return a host that fails to its state before the run.", "--undo-on-failure");
       Flags.flag(spec, "Then remove leftovers and undeclared things, without asking.", PRUNE);
+      PruneCommand.declareNames(spec);
       HostOptions.declareFleet(spec);
       declareRun(spec);
       WarmCommand.declareOption(spec);
@@ -130,6 +133,11 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     @Override
     public Options options(ParseResult given, ProcessEnvironment environment) {
       requireAllTasks(given, PRUNE, "--plan", "--fleet");
+      for (String option : List.of(ALSO, FORGET)) {
+        if (Flags.has(given, option) && !Flags.has(given, PRUNE)) {
+          throw Flags.invalid(option, "requires " + PRUNE);
+        }
+      }
       if (Flags.positionals(given).isEmpty()) {
         throw new ParameterException(
             given.commandSpec().commandLine(), "Missing required parameter: 'PLAYBOOK'");
@@ -428,19 +436,24 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
         .map(use -> new SavedPlans(runner).run(use, playbooks, inventory))
         .orElseGet(
             () -> {
-              Supplier<List<OtherPlaybook>> others =
-                  () -> new OtherPlaybooks(hosts, environment).beside(playbooks);
+              ProjectScope project = new OtherPlaybooks(hosts, environment).around(playbooks);
+              Optional<Reversal.Prune> prune =
+                  Optional.of(
+                          new Reversal.Prune(
+                              RunWords.values(hosts.words(), ALSO),
+                              RunWords.values(hosts.words(), FORGET),
+                              _ -> true,
+                              project,
+                              false))
+                      .filter(_ -> hosts.words().contains(PRUNE));
               RunHooks hooks =
                   RunHooks.NONE.followedBy(
                       run ->
-                          Aftercare.withAdditions(run, others, hosts.words().contains(UNDECLARED)));
-              return hosts.words().contains(PRUNE) && hosts.run().mode() == Mode.APPLY
+                          Aftercare.withAdditions(run, project, hosts.words().contains(UNDECLARED))
+                              .replacing(prune));
+              return prune.isPresent() && hosts.run().mode() == Mode.APPLY
                   ? runner.applyAndPrune(
-                      playbooks,
-                      loaded,
-                      hooks,
-                      recorders.apply(playbooks),
-                      Reversal.Prune.unattended(others, false))
+                      playbooks, loaded, hooks, recorders.apply(playbooks), prune.get())
                   : runner.run(playbooks, loaded, hooks, recorders.apply(playbooks));
             });
   }

@@ -38,14 +38,22 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
     Flags.flag(
         spec, "Only show what would be removed; exit status 2 if there is any.", "-C", "--check");
     Flags.flag(spec, "Remove without asking; required without a terminal.", "-y", "--yes");
-    Flags.values(
-        spec, "PATTERN", "Also remove these accounts, packages or doubtful leftovers.", "--also");
-    Flags.values(spec, "PATTERN", "Keep these leftovers, and no longer list them.", "--forget");
+    declareNames(spec);
     PlaybookCommand.declareSafe(spec);
     HostOptions.declare(spec);
     HostOptions.declareFleet(spec);
     PlaybookCommand.declareTags(spec);
     ReportOptions.declare(spec);
+  }
+
+  static void declareNames(CommandSpec spec) {
+    Flags.values(
+        spec,
+        "PATTERN",
+        "Also remove these accounts, packages or doubtful leftovers.",
+        PlaybookCommand.ALSO);
+    Flags.values(
+        spec, "PATTERN", "Keep these leftovers, and no longer list them.", PlaybookCommand.FORGET);
   }
 
   @Override
@@ -94,9 +102,8 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
                                 .orElse("")
                                 .strip()
                                 .matches("(?i)y|yes"),
-                    () ->
-                        new OtherPlaybooks(options.run().hosts(), environment)
-                            .beside(project.playbooks()),
+                    new OtherPlaybooks(options.run().hosts(), environment)
+                        .around(project.playbooks()),
                     false));
   }
 

@@ -25,7 +25,7 @@ import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.RunSnapshot;
 import dev.plumb.report.TextStyle;
 import dev.plumb.reversal.Aftercare;
-import dev.plumb.reversal.OtherPlaybook;
+import dev.plumb.reversal.ProjectScope;
 import dev.plumb.reversal.Reversal;
 import dev.plumb.tool.watch.ChangeCommand;
 import dev.plumb.tool.watch.WatchedProject;
@@ -48,7 +48,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
@@ -233,14 +232,13 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
             : new PlaybookRunner(
                 hosts.unrecorded(), options.reporting(), false, modules, environment);
     RunSnapshot.Recorder recorder = new RunSnapshot.Recorder();
-    Supplier<List<OtherPlaybook>> others =
-        () -> new OtherPlaybooks(hosts, environment).beside(playbooks);
+    ProjectScope project = new OtherPlaybooks(hosts, environment).around(playbooks);
     int status =
         !pruned.isEmpty()
             ? runner.pruneRound(
                 playbooks,
                 inventory,
-                Reversal.Prune.unattended(others, true),
+                Reversal.Prune.ofDrift(project),
                 recorder,
                 () -> interrupted = true)
             : runner.runRound(
@@ -250,7 +248,7 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
                     .map(RunHooks.NONE::repairing)
                     .orElse(
                         RunHooks.NONE.followedBy(
-                            run -> Aftercare.withAdditions(run, others, false))),
+                            run -> Aftercare.withAdditions(run, project, false))),
                 recorder,
                 () -> interrupted = true);
     return recorder.snapshot(

@@ -1,8 +1,12 @@
 package dev.plumb.cli.option;
 
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.shell.ShellQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -28,7 +32,46 @@ public final class RunWords {
           "--keep-runs",
           "--warm");
 
+  /** They decide what a playbook declares on which hosts, and how plumb reaches these. */
+  private static final Pattern WITH_VALUE =
+      Pattern.compile(
+          "--(inventory(-file)?|limit|extra-vars|connection|user|private-key|key-file|host-keys|become-(user|method)|ssh-(common|extra)-args|vault-id|[a-z]+-password-file|roles-path|module-path|ansible-content)");
+
+  private static final Pattern WITHOUT_VALUE =
+      Pattern.compile("--(ansible(-plugins)?|become|ask-[a-z-]+)");
+
   private RunWords() {}
+
+  /**
+   * Returns the arguments of another command for the same playbooks and hosts, without those that
+   * the settings give.
+   */
+  public static String ofSameProject(List<String> words, ProcessEnvironment environment) {
+    List<String> kept =
+        new ArrayList<>(words.stream().skip(1).takeWhile(word -> !word.startsWith("--")).toList());
+    for (int i = kept.size() + 1; i < words.size(); i++) {
+      String option = words.get(i);
+      String setting = option.replaceFirst("^--", "").replace('-', '_');
+      if (WITH_VALUE.matcher(option).matches() && i + 1 < words.size()) {
+        String value = words.get(++i);
+        if (!ProjectSettings.words(setting, environment).contains(value)) {
+          kept.addAll(List.of(option, value));
+        }
+      } else if (WITHOUT_VALUE.matcher(option).matches()
+          && !ProjectSettings.isOn(setting, environment)) {
+        kept.add(option);
+      }
+    }
+    return ShellQuote.arguments(kept);
+  }
+
+  /** Returns the values of an option among the words. */
+  public static List<String> values(List<String> words, String option) {
+    return IntStream.range(1, words.size())
+        .filter(i -> words.get(i - 1).equals(option))
+        .mapToObj(words::get)
+        .toList();
+  }
 
   /**
    * Returns recorded words without the options that are given again, such as the key to log in with

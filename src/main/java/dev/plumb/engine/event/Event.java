@@ -50,12 +50,17 @@ public sealed interface Event {
    *
    * @param isBrief whether people get only their number, as after an apply
    * @param suggestion the variable that would make the listed places exclusive
+   * @param removal the command that removes the listed accounts
    */
-  record LeftoversFound(List<Leftover> leftovers, boolean isBrief, Optional<String> suggestion)
+  record LeftoversFound(
+      List<Leftover> leftovers,
+      boolean isBrief,
+      Optional<String> suggestion,
+      Optional<String> removal)
       implements Event {
 
     public LeftoversFound(List<Leftover> leftovers, boolean isBrief) {
-      this(leftovers, isBrief, Optional.empty());
+      this(leftovers, isBrief, Optional.empty(), Optional.empty());
     }
 
     public LeftoversFound(List<Leftover> leftovers) {

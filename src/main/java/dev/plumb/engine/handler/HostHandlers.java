@@ -36,6 +36,7 @@ public final class HostHandlers {
   /** The files of markers that no handler of the present play has taken, with their content. */
   private final Map<String, String> unclaimed = new TreeMap<>();
 
+  private boolean hasRestored;
   private final Set<String> ignored = new HashSet<>();
   private final Set<String> ownMarkers = new HashSet<>();
   private final Map<TaskInstance, Boolean> onlyDrift = new HashMap<>();
@@ -56,6 +57,7 @@ public final class HostHandlers {
 
   /** Notifies a handler that an earlier run left pending. */
   void restore(TaskInstance handler, RunAs as, List<String> files) {
+    hasRestored = true;
     add(handler, files.stream().map(file -> new MarkerFile(as, file)).toList());
   }
 
@@ -156,5 +158,10 @@ public final class HostHandlers {
   /** Returns whether the handler of a marker has run in this run. */
   public boolean hasStarted(String marker) {
     return started.contains(marker);
+  }
+
+  /** Returns whether an earlier run has left a handler pending. */
+  public boolean hasPendingHandler() {
+    return hasRestored;
   }
 }

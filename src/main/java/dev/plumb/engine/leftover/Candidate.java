@@ -142,6 +142,14 @@ public record Candidate(
         : this;
   }
 
+  /** Returns whether it stays, but leaves the record. */
+  public boolean isForgotten() {
+    return reasons.stream()
+        .anyMatch(
+            reason ->
+                reason.rule() == KeepRule.FORGOTTEN || reason.rule() == KeepRule.HOME_OF_REMOVED);
+  }
+
   public boolean goes() {
     return reasons.isEmpty() && !now.isAbsent();
   }

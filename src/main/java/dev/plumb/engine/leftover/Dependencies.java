@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Orders the removals of a host, and keeps each thing that a remaining one depends on. */
 public final class Dependencies {
-  static final List<String> UNIT_STATES =
+  public static final List<String> UNIT_STATES =
       List.of(Resource.RUNNING_SERVICE, Resource.ENABLED_SERVICE);
 
   /** What no undo brings back, in the order of its removal, which is after all else. */
@@ -24,7 +24,7 @@ public final class Dependencies {
 
   private Dependencies() {}
 
-  static Optional<String> unitOf(Thing file) {
+  public static Optional<String> unitOf(Thing file) {
     return Optional.of(file.name().substring(file.name().lastIndexOf('/') + 1))
         .filter(_ -> file.isPath() && file.name().contains("/systemd/"));
   }

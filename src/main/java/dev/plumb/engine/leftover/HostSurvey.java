@@ -220,11 +220,14 @@ public final class HostSurvey {
                 && holdersOf(PathThings.id(addition.source()))
                     .anyMatch(each -> each.entry().writesWhole()));
     boolean isHeld =
-        holders.stream()
-            .anyMatch(
-                each ->
-                    each.isDeclaredElsewhere()
-                        || (each.is(Relation.OWN) && each.entry().made().isPresent()));
+        addition.ofTarget().stream()
+                .flatMap(file -> holdersOf(file.thing().id()))
+                .anyMatch(Held::isDeclaredElsewhere)
+            || holders.stream()
+                .anyMatch(
+                    each ->
+                        each.isDeclaredElsewhere()
+                            || (each.is(Relation.OWN) && each.entry().made().isPresent()));
     if (isWithinOther || isHeld || declares(addition) || isInRecordedPart(addition)) {
       return Optional.empty();
     }
@@ -265,6 +268,7 @@ public final class HostSurvey {
   /** A task that runs only sometimes, such as for a missing file, still declares what it names. */
   private boolean declares(Addition addition) {
     return coverage.declares(addition)
+        || addition.ofTarget().filter(this::declares).isPresent()
         || gaps.get().stream().anyMatch(each -> each.gap().mayRunLater() && each.names(addition));
   }
 
@@ -321,6 +325,7 @@ public final class HostSurvey {
                       .filter(
                           each ->
                               each.names(addition)
+                                  || addition.ofTarget().filter(each::names).isPresent()
                                   || each.mayList(addition)
                                   || (each.gap().cause() != UnreachedTasks.Cause.SKIPPED
                                       && each.mayName(addition)))

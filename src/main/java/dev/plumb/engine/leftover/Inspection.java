@@ -4,6 +4,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.drift.Ownership;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.module.Resource;
 import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Restoration;
 import dev.plumb.restore.Restorer;
@@ -65,6 +66,12 @@ public record Inspection(Ownership ownership, ModuleRegistry modules, List<Strin
     Candidate candidate = listed.with(now).namedBy(named);
     if (now.isAbsent()) {
       return candidate;
+    }
+    if (listed.isForeign()
+        && now.kind().equals(Resource.ENABLED_SERVICE)
+        && now.value().equals(Thing.UNKNOWN)) {
+      // A unit without [Install] is neither enabled nor disabled.
+      return candidate.with(now.with(Thing.ABSENT));
     }
     if ((listed.isForeign() ? now : made).value().equals(Thing.UNKNOWN)) {
       return candidate.keptBy(KeepRule.UNKNOWN_CONTENT);

@@ -184,6 +184,18 @@ public enum KeepRule {
       "plumb may log in with it",
       "It is an undeclared key of plumb's login, and a fleet makes the connection.",
       "Name it with `--also`."),
+  NO_COPY(
+      Strength.DOUBT,
+      true,
+      "plumb cannot keep a copy, because %s",
+      "plumb has not made it, and its copy exceeds the limit of a run or the free space.",
+      "Name it with `--also`, which removes it for good."),
+  HOME_OF_REMOVED(
+      Strength.FIRM,
+      true,
+      "plumb removes no home, and will not list this one again",
+      "It is the home of an account that this prune removes.",
+      "Remove it by hand, if you want to."),
   FORGOTTEN(
       Strength.FIRM,
       true,

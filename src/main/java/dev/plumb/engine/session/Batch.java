@@ -27,7 +27,7 @@ public record Batch(
     public static final Group NONE = new Group(List.of(), 0);
   }
 
-  /** Steps of plumb's own bookkeeping around those of a batch. They never exit with an error. */
+  /** Steps of plumb's own bookkeeping around those of a batch. One that fails prevents them. */
   public record Frame(List<Step> before, List<Step> after) {
     public static final Frame NONE = new Frame(List.of(), List.of());
 

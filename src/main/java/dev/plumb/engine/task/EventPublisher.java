@@ -161,13 +161,13 @@ public final class EventPublisher {
                   warning.place(),
                   redaction.apply(warning.context()),
                   redaction.filter(warning.detail())));
-      case Event.LeftoversFound(var all, boolean isBrief, var suggestion) ->
+      case Event.LeftoversFound(var all, boolean isBrief, var suggestion, var removal) ->
           new Event.LeftoversFound(
               all.stream().map(each -> each.map(this::withoutSecrets)).toList(),
               isBrief,
               suggestion.map(
-                  text ->
-                      text.lines().map(this::withoutSecrets).collect(Collectors.joining("\n"))));
+                  text -> text.lines().map(this::withoutSecrets).collect(Collectors.joining("\n"))),
+              removal.map(this::withoutSecrets));
       case Event.Validated(var all) ->
           new Event.Validated(
               all.stream()

@@ -4,6 +4,8 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.restore.Thing;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,10 +20,19 @@ public final class HostDifferences {
   private final Set<String> unwanted = new HashSet<>();
   private final Map<String, Integer> counts = new HashMap<>();
   private final Map<String, Task> pending = new LinkedHashMap<>();
+  private final List<Declared> declared = new ArrayList<>();
   private boolean hasUndoneTask;
 
+  /** A path that a task keeps, and whether the host lacks it. */
+  public record Declared(Task task, String path, boolean isNew) {}
+
   /** The plan counts, because a status can hide it: as unknown, or by {@code changed_when}. */
-  <S extends Record, T> void planned(HostCall<S, T> on, Plan<T> plan) {
+  <S extends Record, T> void planned(HostCall<S, T> on, T state, Plan<T> plan) {
+    for (Thing thing : on.probed(state).things().values()) {
+      if (thing.isPath() && !(thing.isAbsent() && plan instanceof Plan.InSync<T>)) {
+        declared.add(new Declared(on.call().instance().task(), thing.file(), thing.isAbsent()));
+      }
+    }
     if (plan instanceof Plan.InSync<T>) {
       return;
     }
@@ -59,6 +70,10 @@ public final class HostDifferences {
   /** Returns the tasks with a change that no apply has made yet. */
   public List<Task> pending() {
     return List.copyOf(pending.values());
+  }
+
+  public List<Declared> declared() {
+    return declared;
   }
 
   /** Returns whether a task is pending because its apply was taken back. */

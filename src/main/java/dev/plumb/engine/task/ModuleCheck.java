@@ -251,7 +251,8 @@ final class ModuleCheck<S extends Record, T> {
     }
     if (task.context().preparer().probes().goal() != ProbeOptions.Goal.RUN) {
       probed.ifPresentOrElse(
-          state -> task.host().differences().planned(onHost, module.plan(call.spec(), state)),
+          state ->
+              task.host().differences().planned(onHost, state, module.plan(call.spec(), state)),
           () -> task.host().differences().add(call.instance(), "unreadable"));
     }
     Optional<Outcome> health = checksHealth ? asFound(reading) : Optional.empty();

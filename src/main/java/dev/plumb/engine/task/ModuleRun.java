@@ -607,7 +607,8 @@ final class ModuleRun<S extends Record, T> {
     public boolean permits(ModuleCall<?, ?> call) {
       return context.gate().rejection(host.name(), call).isEmpty()
           && !context.services().dead().holdsBack(host.name(), call)
-          && !context.validations().needsOwnTurn(host, call);
+          && !context.validations().needsOwnTurn(host, call)
+          && !context.preludes().precede(call.instance(), host);
     }
 
     @Override

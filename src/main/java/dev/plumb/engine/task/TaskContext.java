@@ -31,7 +31,8 @@ public record TaskContext(
     DriftTracker applied,
     UndoRecorder undo,
     Validations validations,
-    ServiceWatch services) {
+    ServiceWatch services,
+    Preludes preludes) {
 
   /**
    * Sends the steps of a task with all their bookkeeping.

@@ -14,6 +14,7 @@ import dev.plumb.engine.session.FileTextLoader;
 import dev.plumb.engine.undo.LastingChanges;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.ShowsLines;
+import dev.plumb.restore.RestoreModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -41,6 +42,10 @@ public final class TaskOutcomes {
 
   private @Nullable List<PreparedTask.Item> ifReached;
   private boolean hidden;
+
+  /** Whether the present item is hidden. The items of a prune come from different tasks. */
+  private boolean hidesCall;
+
   private boolean hasUnknownItem;
   private boolean hasReportedItem;
 
@@ -59,6 +64,7 @@ public final class TaskOutcomes {
   /** Hides the output of the task from now on, if the call has {@code no_log}. */
   void started(ModuleCall<?, ?> call) {
     hidden |= call.noLog();
+    hidesCall = call.module() instanceof RestoreModule ? call.noLog() : hidden;
     // A call that cannot reach its host never ends as an item.
     events.concerns(call.delegate(), Optional.empty());
   }
@@ -118,7 +124,7 @@ public final class TaskOutcomes {
     if (prepared.looped()) {
       hasReportedItem = true;
       events.itemEnded(
-          outcome, LoopOutcome.label(on, items.size() - 1, item), hidden || hidesItem(item));
+          outcome, LoopOutcome.label(on, items.size() - 1, item), hidesCall || hidesItem(item));
       if (outcome.status() != Status.SKIPPED || outcome.isUnknown()) {
         on.task()
             .register()

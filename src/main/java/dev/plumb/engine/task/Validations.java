@@ -5,6 +5,7 @@ import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.Query;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.validation.FutureHost;
 import dev.plumb.engine.validation.ValidatorVerdict;
@@ -14,6 +15,7 @@ import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -88,6 +90,14 @@ public final class Validations {
       machine(session)
           .addUnchanging(
               source(task, task.instance().task().inherited().noLog().isPresent()), command);
+    }
+  }
+
+  /** Takes a leftover out of the view, as an apply removes it before a task. */
+  public void addRemoval(TaskInstance task, HostRun host, RemotePath path) {
+    if (isEnabled) {
+      machine(host.session())
+          .addRemoval(new Source(task, task.task().name().toString(), host.name(), false), path);
     }
   }
 

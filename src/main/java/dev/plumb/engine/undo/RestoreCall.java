@@ -8,7 +8,12 @@ import dev.plumb.restore.UndoScope;
 import java.util.Optional;
 
 /** An item of an undo or a prune, with the user who runs it. */
-public record RestoreCall(RunAs as, Restoration item, boolean secret) {
+public record RestoreCall(RunAs as, Restoration item, boolean secret, boolean needsCopy) {
+
+  public RestoreCall(RunAs as, Restoration item, boolean secret) {
+    this(as, item, secret, false);
+  }
+
   /** Returns the service that it stops, which no handler may start again. */
   public Optional<Resource> stopped() {
     return item instanceof Restoration.OfThing(_, Thing desired)

@@ -69,6 +69,8 @@ public final class UndoRecorder {
   private static final ShellScript AFTER =
       ShellScript.of(UndoRecorder.class, "save-after.sh")
           .with("MAX_ENTRIES", Integer.toString(MAX_ENTRIES + 1));
+  private static final ShellScript REQUIRE =
+      ShellScript.of(UndoRecorder.class, "require-copies.sh");
   private static final ShellScript END = ShellScript.of(UndoRecorder.class, "end-log.sh");
 
   /** How a run leaves its logs. */
@@ -172,6 +174,10 @@ public final class UndoRecorder {
   /** Returns the run that is recorded. */
   public SavedRun run() {
     return run.orElseThrow().get();
+  }
+
+  public boolean isRecording() {
+    return run.isPresent();
   }
 
   /** Returns the run that is recorded now, if there is one. */
@@ -291,8 +297,12 @@ public final class UndoRecorder {
         paths.isEmpty()
             ? List.of()
             : List.of(new Step.Run(AFTER.command(saved.directory(log.owner.session()))));
+    List<Step> saving =
+        first.call().spec() instanceof RestoreModule.Spec removal && removal.needsCopy()
+            ? List.of(before, new Step.Run(REQUIRE.command(saved.directory(log.owner.session()))))
+            : List.of(before);
     StepResults results =
-        applied.send(first, batch, frame.around(new Batch.Frame(List.of(before), after)), warn);
+        applied.send(first, batch, frame.around(new Batch.Frame(saving, after)), warn);
     // The host may lack these lines, and a repeated one does no harm.
     if (!results.isLost()) {
       log.lines.clear();

@@ -19,6 +19,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -393,5 +394,10 @@ public final class FutureHost {
     } catch (UnreachableException e) {
       return List.of(HostView.failed("the host cannot be reached: " + e.reason().summary()));
     }
+  }
+
+  /** Adds the removal of a path that no task of the playbook makes. */
+  public synchronized void addRemoval(Source source, RemotePath path) {
+    entries.add(new Edit(source, ViewEntry.Operation.REMOVE, path, List.of(), Bytes.EMPTY));
   }
 }

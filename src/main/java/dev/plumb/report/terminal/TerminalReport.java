@@ -113,6 +113,10 @@ public final class TerminalReport implements EventSink {
             Leftover.select(found.leftovers(), true),
             "leftover",
             "Leftovers, which the playbook made and no longer declares (see plumb prune)");
+        found
+            .removal()
+            .ifPresent(
+                command -> print(List.of("To remove the accounts for good:", "    " + command)));
         printLeftovers(
             Leftover.select(found.leftovers(), false),
             "undeclared",
@@ -125,7 +129,10 @@ public final class TerminalReport implements EventSink {
                         (Leftover.select(found.leftovers(), false).isEmpty()
                                 ? "The usual places have nothing undeclared. "
                                 : "")
-                            + "To have each check report additions there as drift, set this variable:\n"
+                            + "To have each check report additions there as drift, set this variable for these hosts."
+                            + (variable.contains("\n  except:")
+                                ? " A prune removes what you delete from \"except\".\n"
+                                : "\n")
                             + variable.indent(4));
       }
       case Event.Validated validated -> validations.addAll(validated.validations());

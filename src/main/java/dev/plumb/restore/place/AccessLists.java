@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,6 +28,12 @@ final class AccessLists {
           "(?:^|.*\\s)((?:ssh|ecdsa|sk-ssh|sk-ecdsa|rsa-sha2|webauthn-sk)-\\S+)\\s+([\\w+/]+=*)(?:\\s+(.*))?");
   private static final Pattern MARKER = Pattern.compile("#(?:plumb|Ansible): (.*)");
   private static final Pattern VARIABLE = Pattern.compile("\\s*(\\w+)\\s*=.*");
+
+  /** The jobs with which cron's packages run the directories in /etc. */
+  private static final Pattern STOCK_JOB =
+      Pattern.compile(
+          "[\\d*\\s]+root\\s+(test -x /usr/sbin/anacron \\|\\| [({] )?(cd / && )?run-parts (--report )?/etc/cron\\.(hourly|daily|weekly|monthly|yearly)(; }| \\))?\\s*");
+
   private static final String ROOT = "root";
 
   private record Section(String kind, String time, String name, List<String> lines) {
@@ -75,9 +80,12 @@ final class AccessLists {
     return of("problem").map(Section::name).distinct().toList();
   }
 
+  /** Returns the named groups and users that the host lacks. */
+  Stream<String> missing() {
+    return of("missing").map(Section::name);
+  }
+
   Places present(List<String> directories) {
-    Function<String, List<String>> users =
-        kind -> Stream.concat(Stream.of(ROOT), of(kind).map(Section::user)).distinct().toList();
     return new Places(
         directories,
         of("group")
@@ -88,8 +96,8 @@ final class AccessLists {
                         .flatMap(all -> all.lines().stream())
                         .noneMatch(line -> line.startsWith(group + ":")))
             .toList(),
-        users.apply("keys"),
-        users.apply("crontab"),
+        places.authorizedKeys(),
+        places.crontabs(),
         places.accounts(),
         List.of(),
         places.written());
@@ -150,8 +158,10 @@ final class AccessLists {
         .filter(user -> places.accounts() && isOfPerson(user))
         .forEach(user -> all.add(account(user, accounts)));
     of("group").forEach(group -> addMembers(group, users, all));
-    of("keys").forEach(file -> file.lines().forEach(line -> key(file, line).ifPresent(all::add)));
+    Stream.concat(of("keys"), of("shared"))
+        .forEach(file -> file.lines().forEach(line -> key(file, line).ifPresent(all::add)));
     of("crontab").forEach(table -> addJobs(table, all));
+    of("table").forEach(table -> addSystemJobs(table, all));
     return all;
   }
 
@@ -180,7 +190,6 @@ final class AccessLists {
         thing,
         List.of(thing.id()),
         "/etc/passwd",
-        "",
         user[0] + ":",
         user[2],
         age(accounts.time()),
@@ -197,6 +206,10 @@ final class AccessLists {
         Stream.of(fields[3].split(","))
             .filter(name -> !name.isEmpty())
             .collect(Collectors.toCollection(LinkedHashSet::new));
+    Set<String> local =
+        group.lines().stream()
+            .flatMap(line -> Stream.of(line.substring(line.lastIndexOf(':') + 1).split(",")))
+            .collect(Collectors.toSet());
     Stream<String> primary =
         users.stream()
             .filter(user -> user[3].equals(fields[2]) && !user[0].equals(fields[0]))
@@ -222,13 +235,12 @@ final class AccessLists {
                           ? List.of(thing.id(), Thing.named("user", Resource.USER, user, true).id())
                           : List.of(thing.id()),
                       "/etc/group",
-                      "",
                       thing.name(),
                       user,
                       age(group.time()),
-                      isPrimary && !user.equals(login.user())
-                          ? Addition.Need.PRIMARY_GROUP
-                          : needOfAccount(user)));
+                      user.equals(login.user()) || local.contains(user)
+                          ? needOfAccount(user)
+                          : isPrimary ? Addition.Need.PRIMARY_GROUP : Addition.Need.OTHER_SOURCE));
             });
   }
 
@@ -256,11 +268,10 @@ final class AccessLists {
             thing,
             List.of(thing.id(), Thing.line(RemotePath.of(file.file()), line, "").id()),
             file.file(),
-            "",
             data,
             file.user(),
             age(file.time()),
-            needOfKey(file.user(), data, line)));
+            needOfKey(file.kind().equals("shared") ? login.user() : file.user(), data, line)));
   }
 
   private Addition.Need needOfKey(String user, String data, String line) {
@@ -335,13 +346,31 @@ final class AccessLists {
                 thing,
                 ids,
                 table.file(),
-                "",
                 isNamed ? name : line,
                 table.user(),
                 age(table.time()),
                 Addition.Need.NOTHING));
       }
       above = line;
+    }
+  }
+
+  private void addSystemJobs(Section table, List<Addition> all) {
+    for (String line : table.lines()) {
+      if (!line.matches("\\s*(#.*)?")
+          && !VARIABLE.matcher(line).matches()
+          && !STOCK_JOB.matcher(line).matches()) {
+        Thing thing = Thing.line(RemotePath.of(table.file()), line, line);
+        all.add(
+            new Addition(
+                thing,
+                List.of(thing.id()),
+                table.file(),
+                line,
+                table.user(),
+                age(table.time()),
+                Addition.Need.NOTHING));
+      }
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Thing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Something in a place, which a task may or may not declare.
@@ -15,6 +16,8 @@ import java.util.List;
  * @param directory the place of a path; else empty
  * @param text by which a line or a block of that file shows that it is the same thing
  * @param age since the last change of its path or its source
+ * @param size the bytes of a file
+ * @param target the file that a link leads to; else empty
  */
 public record Addition(
     Thing thing,
@@ -24,7 +27,21 @@ public record Addition(
     String text,
     String owner,
     Duration age,
-    Addition.Need need) {
+    Addition.Need need,
+    long size,
+    String target) {
+
+  /** Creates an entry of a list. */
+  Addition(
+      Thing thing,
+      List<String> ids,
+      String source,
+      String text,
+      String owner,
+      Duration age,
+      Addition.Need need) {
+    this(thing, ids, source, "", text, owner, age, need, 0, "");
+  }
 
   static final String KEY = "authorized key";
 
@@ -38,7 +55,17 @@ public record Addition(
     /** It is a key of plumb's login, and the connection does not show which one it has used. */
     POSSIBLE_KEY,
     /** It is the primary group of an account, which no membership removes. */
-    PRIMARY_GROUP
+    PRIMARY_GROUP,
+    /** It is a member by another source than /etc/group, such as LDAP. */
+    OTHER_SOURCE
+  }
+
+  /** Returns the file that a link leads to, as far as tasks can declare it. */
+  public Optional<Addition> ofTarget() {
+    return Optional.of(target)
+        .filter(path -> !path.isEmpty())
+        .map(path -> new Thing("", Thing.PATH, path, path, List.of(), thing.value(), ""))
+        .map(file -> new Addition(file, List.of(file.id()), "", target, owner, age, need));
   }
 
   public String kind() {
@@ -52,7 +79,14 @@ public record Addition(
 
   /** Returns its name for {@code except}. Anybody can give a key the comment of another. */
   public String exception() {
-    return thing.isPath() || thing.kind().equals(KEY) ? text : thing.describe();
+    return thing.isPath()
+        ? text.replace('*', '?')
+        : thing.kind().equals(KEY) ? text : thing.describe();
+  }
+
+  /** Returns what people need beside its {@link #exception}; mostly nothing. */
+  public String remark() {
+    return thing.kind().equals(KEY) ? "the key " + thing.name() + " of " + owner : "";
   }
 
   /** Returns its owner and its age, for people. */

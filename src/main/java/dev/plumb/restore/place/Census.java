@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,16 +24,22 @@ import java.util.stream.Stream;
  * All that a host has in some places.
  *
  * @param problems the places that could not be read, each with the reason
+ * @param missing the places that the host lacks, for people
  * @param present the places that the host has
  * @param packaged the paths of packages in the places, and their units
  */
 public record Census(
-    List<Addition> entries, List<String> problems, Places present, Set<String> packaged) {
+    List<Addition> entries,
+    List<String> problems,
+    List<String> missing,
+    Places present,
+    Set<String> packaged) {
 
   private static final ShellScript LIST = ShellScript.of(Census.class, "list-directory.sh");
   private static final ShellScript PACKAGED = ShellScript.of(Census.class, "packaged-paths.sh");
   private static final ShellScript ACCESS = ShellScript.of(Census.class, "access.sh");
   private static final String SYSTEMD = "/etc/systemd/";
+  private static final String LINK = "> .";
   private static final String UNITS = "/lib/systemd/system/";
 
   /** The copies that package managers and {@code backup: true} leave beside a file. */
@@ -110,6 +117,7 @@ public record Census(
     List<Addition> entries = new ArrayList<>();
     List<String> problems = new ArrayList<>(access.problems());
     List<String> present = new ArrayList<>();
+    List<String> missing = new ArrayList<>(access.missing().toList());
     Set<String> packaged = new HashSet<>();
     switch (answers.packaged()) {
       case Reading.Unreadable<String>(String why) ->
@@ -126,16 +134,21 @@ public record Census(
           switch (answers.directories().get(i)) {
             case Reading.Unreadable<String>(String why) ->
                 problems.add(directory + " cannot be listed: " + why);
-            case Reading.Observed<String>(String listing) when listing.isEmpty() -> {}
+            case Reading.Observed<String>(String listing) when listing.isEmpty() ->
+                missing.add("the directory " + directory);
             case Reading.Observed<String>(String listing) -> {
               List<String> records = List.of(listing.split("//\n"));
               if (Places.isSystemDirectory(records.getFirst())) {
                 problems.add(directory + " leads to the system directory " + records.getFirst());
               } else {
                 present.add(directory);
+                Map<String, String> targets = targets(records);
                 records.stream()
                     .skip(1)
-                    .map(each -> entry(each, directory, records.getFirst(), packaged, access))
+                    .filter(each -> !each.startsWith(LINK))
+                    .map(
+                        each ->
+                            entry(each, directory, records.getFirst(), targets, packaged, access))
                     .forEach(entries::add);
               }
             }
@@ -147,16 +160,29 @@ public record Census(
     entries.addAll(access.entries());
     Set<String> seen = new HashSet<>();
     entries.removeIf(each -> !seen.add(each.ids().getFirst()));
-    return new Census(entries, problems, access.present(present), packaged);
+    return new Census(entries, problems, missing, access.present(present), packaged);
+  }
+
+  /** Returns the targets of links as they are written, by the path below the place. */
+  private static Map<String, String> targets(List<String> records) {
+    return records.stream()
+        .filter(each -> each.startsWith(LINK))
+        .map(each -> each.substring(LINK.length()).split("//", 2))
+        .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (one, _) -> one));
   }
 
   /**
    * @param physical the directory without links, under which a task or a package may name it
    */
   private static Addition entry(
-      String record, String directory, String physical, Set<String> packaged, AccessLists access) {
+      String record,
+      String directory,
+      String physical,
+      Map<String, String> targets,
+      Set<String> packaged,
+      AccessLists access) {
     int at = record.indexOf(" ./");
-    String[] fields = record.substring(0, at).split(" ", 3);
+    String[] fields = record.substring(0, at).split(" ", 4);
     String below = record.substring(at + 2);
     String path = directory + below;
     String type = new FileState(Integer.parseInt(fields[0], 16), "", "", "", "").type();
@@ -182,9 +208,11 @@ public record Census(
         "",
         directory,
         path,
-        fields[2],
+        fields[3],
         access.age(fields[1]),
-        isKnown ? Addition.Need.KNOWN : access.needOfRules(path));
+        isKnown ? Addition.Need.KNOWN : access.needOfRules(path),
+        type.equals("file") ? Long.parseLong(fields[2]) : 0,
+        targets.containsKey(below) ? PathThings.target(path, targets.get(below)) : "");
   }
 
   /** Returns the states of the unit of a file, unless a package has a unit of that name too. */

@@ -7,6 +7,7 @@ import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import dev.plumb.value.Wildcards;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,11 +43,16 @@ public record Places(
               "/etc/cron.daily",
               "/etc/cron.weekly",
               "/etc/cron.monthly",
+              "/etc/cron.yearly",
+              "/etc/profile.d",
               "/etc/systemd/system",
-              "/etc/nginx/sites-enabled"),
+              "/etc/nginx/sites-enabled",
+              "/etc/nginx/conf.d",
+              "/etc/apache2/sites-enabled",
+              "/etc/httpd/conf.d"),
           List.of("sudo", "wheel", "admin", "docker"),
           List.of(ALL_USERS),
-          List.of(ALL_USERS),
+          List.of(ALL_USERS, "/etc/crontab"),
           true,
           List.of(),
           Place.NONE);
@@ -177,8 +183,24 @@ public record Places(
                         .anyMatch(name -> Wildcards.match(pattern, name)));
   }
 
-  /** Returns the variable in YAML, without its exceptions. */
-  public String asVariable() {
+  /** Returns the same places with other exceptions. */
+  public Places excepting(List<String> patterns) {
+    return new Places(
+        directories, groups, authorizedKeys, crontabs, accounts, patterns, Place.NONE);
+  }
+
+  /** Returns whether a place of {@link Census#missing} is one that many hosts have. */
+  public static boolean isUsual(String missing) {
+    return USUAL.directories.stream().map("the directory "::concat).anyMatch(missing::equals)
+        || USUAL.groups.stream().map("the group "::concat).anyMatch(missing::equals);
+  }
+
+  /**
+   * Returns the variable in YAML.
+   *
+   * @param remarks by exception
+   */
+  public String asVariable(Map<String, String> remarks) {
     StringBuilder text = new StringBuilder(VARIABLE + ":\n");
     List<List<String>> lists = List.of(directories, groups, authorizedKeys, crontabs);
     for (int i = 0; i < lists.size(); i++) {
@@ -190,17 +212,25 @@ public record Places(
             .append('\n');
       }
     }
-    return text + "  accounts: " + accounts;
+    text.append("  accounts: ").append(accounts).append(except.isEmpty() ? "" : "\n  except:");
+    for (String pattern : except) {
+      String remark = remarks.getOrDefault(pattern, "").replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+      text.append("\n    - ")
+          .append(quoted(pattern))
+          .append(remark.isEmpty() ? "" : "  # " + remark);
+    }
+    return text.toString();
   }
 
-  /** Returns strings as a list in YAML. A question mark stands for what a template would read. */
+  /** Returns strings as a list in YAML. */
   public static String asList(List<String> texts) {
-    return texts.stream()
-        .map(
-            text ->
-                text.matches("[/a-z_][\\w/.@-]*")
-                    ? text
-                    : "'" + text.replaceAll("[\\p{Cntrl}{']", "?") + "'")
-        .collect(Collectors.joining(", ", "[", "]"));
+    return texts.stream().map(Places::quoted).collect(Collectors.joining(", ", "[", "]"));
+  }
+
+  /** A question mark stands for what YAML or a template would read. */
+  private static String quoted(String text) {
+    return text.matches("[/a-z_][\\w/.@-]*") && !text.matches("yes|no|on|off|true|false|null")
+        ? text
+        : "'" + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}{']|[<\\[](?=/?[#@])", "?") + "'";
   }
 }

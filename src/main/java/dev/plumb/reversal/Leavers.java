@@ -1,0 +1,59 @@
+package dev.plumb.reversal;
+
+import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.leftover.KeepRule;
+import dev.plumb.module.Resource;
+import dev.plumb.restore.Thing;
+import dev.plumb.shell.ShellQuote;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** What goes with an account, so that one name removes a person. */
+final class Leavers {
+
+  private Leavers() {}
+
+  /** Lets the memberships of each account that goes follow it, and its home leave the list. */
+  static void settle(List<Candidate> all) {
+    Set<String> accounts =
+        all.stream()
+            .filter(each -> each.goes() && isAccount(each))
+            .map(each -> each.now().name())
+            .collect(Collectors.toSet());
+    all.replaceAll(
+        each ->
+            each.now().address().stream().limit(1).noneMatch(accounts::contains)
+                ? each
+                : switch (each.now().kind()) {
+                  case Thing.MEMBERSHIP -> each.without(KeepRule.ONLY_BY_NAME);
+                  case Thing.HOME -> each.keptBy(KeepRule.HOME_OF_REMOVED);
+                  default -> each;
+                });
+  }
+
+  /**
+   * Returns the command that removes the accounts which plumb has made, and which lack only their
+   * names.
+   */
+  static Optional<String> command(Collection<List<Candidate>> found, Supplier<String> arguments) {
+    String names =
+        found.stream()
+            .flatMap(List::stream)
+            .filter(each -> isAccount(each) && !each.isForeign() && !each.now().isAbsent())
+            .filter(each -> each.reasons().equals(List.of(KeepRule.ONLY_BY_NAME.because())))
+            .map(each -> " --also " + ShellQuote.word("user " + each.now().name()))
+            .distinct()
+            .collect(Collectors.joining());
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of("plumb apply " + arguments.get() + " --prune" + names);
+  }
+
+  private static boolean isAccount(Candidate found) {
+    return found.now().kind().equals(Resource.USER);
+  }
+}

@@ -1,0 +1,113 @@
+package dev.plumb.reversal;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.drift.TaskUse;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Samples;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Names the former files of tasks on hosts that have failed, since a program may have loaded both.
+ */
+final class RenameAdvice {
+
+  private RenameAdvice() {}
+
+  /** Warns once for each task that has such a file, after the last task of a run. */
+  static void publish(EngineRun run, ProjectScope project) {
+    TaskContext context = run.shared().tasks();
+    if (!context.applied().findsLeftovers() || context.interruption().isRequested()) {
+      return;
+    }
+    List<Diagnostic> all =
+        new ArrayList<>(
+            of(
+                run,
+                host ->
+                    !host.isExcluded()
+                        && (host.summary().failed() > 0
+                            || !run.outages().remaining(host.name()).isEmpty()),
+                project));
+    // The check before a safe apply notes nothing of what its tasks declare.
+    Set<HostName> rejected =
+        run.shared().hosts().all().stream()
+            .filter(HostRun::isExcluded)
+            .map(HostRun::name)
+            .collect(Collectors.toSet());
+    if (!rejected.isEmpty()) {
+      Renames.check(run, _ -> {})
+          .ifPresent(
+              check -> all.addAll(of(check, host -> rejected.contains(host.name()), project)));
+    }
+    if (!all.isEmpty()) {
+      // Reports print the failure now, and so before its advice.
+      context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
+      all.forEach(context.events()::warn);
+    }
+  }
+
+  private static List<Diagnostic> of(
+      EngineRun run, Predicate<HostRun> hasTrouble, ProjectScope project) {
+    Map<Task, Set<String>> byTask = new LinkedHashMap<>();
+    for (HostRun host : run.shared().hosts().all()) {
+      if (!host.isUnreachable() && hasTrouble.test(host)) {
+        Map<String, Task> ended = new HashMap<>();
+        List<Candidate> leftovers = leftovers(run, host);
+        if (!leftovers.isEmpty()) {
+          host.coverage()
+              .unreached()
+              .ended()
+              .forEach(
+                  each -> TaskUse.keys(each.task()).forEach(key -> ended.put(key, each.task())));
+        }
+        for (Candidate leftover : leftovers) {
+          leftover.entry().uses().getLast().keys().stream()
+              .filter(ended::containsKey)
+              .findFirst()
+              .map(ended::get)
+              .ifPresent(
+                  task ->
+                      byTask
+                          .computeIfAbsent(task, _ -> new TreeSet<>())
+                          .add(leftover.entry().shownName()));
+        }
+      }
+    }
+    return byTask.entrySet().stream()
+        .map(
+            each ->
+                Diagnostic.warning(
+                    "Leftover may collide",
+                    each.getKey().location().place().withoutText(),
+                    "This task no longer declares %s, but no prune has removed that. If it is the cause of the error, remove it before its successor is written:\n    plumb apply %s --prune"
+                        .formatted(
+                            Samples.of(List.copyOf(each.getValue())), project.arguments().get())))
+        .toList();
+  }
+
+  private static List<Candidate> leftovers(EngineRun run, HostRun host) {
+    try {
+      return LeftoverSearch.of(run).survey(host, List.of()).find(false).stream()
+          .filter(each -> each.reasons().isEmpty() && Replacement.canCollide(each))
+          .toList();
+    } catch (UnreachableException _) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,239 @@
+package dev.plumb.reversal;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.RunHooks;
+import dev.plumb.engine.TaskRunner;
+import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.leftover.Dependencies;
+import dev.plumb.engine.leftover.KeepRule;
+import dev.plumb.engine.prepare.ProbeOptions;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.Preludes;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Removes each leftover right before the task that replaces it, within the apply and its undo. A
+ * check only takes it out of the validators' view.
+ */
+final class Renames implements Preludes.Work {
+
+  private final EngineRun run;
+  private final TaskContext context;
+  private final DriftTracker listed;
+  private final Map<HostName, List<Replacement>> due;
+  private final Set<HostName> pruned = new HashSet<>();
+
+  /**
+   * @param listed the records as they were when the leftovers were listed
+   */
+  private Renames(EngineRun run, DriftTracker listed, Map<HostName, List<Replacement>> due) {
+    this.run = run;
+    this.context = run.shared().tasks();
+    this.listed = listed;
+    this.due = new ConcurrentHashMap<>(due);
+    context.preludes().set(this);
+  }
+
+  /**
+   * Checks the playbooks of a run silently; empty if that ends with an error, which the run reports
+   * itself.
+   */
+  static Optional<EngineRun> check(EngineRun run, Consumer<LeftoverSearch> atEnd) {
+    EngineRun check =
+        run.beside(
+            run.playbooks(), run.options().checking(ProbeOptions.Goal.PRUNE), hooks(run), _ -> {});
+    try {
+      Event.RunEnded _ =
+          check.run(List.of(), Set.of(), new Aftercare(check, Optional.empty(), atEnd));
+      return Optional.of(check);
+    } catch (BadInputException _) {
+      return Optional.empty();
+    } finally {
+      run.inventory().forgetAdditions();
+    }
+  }
+
+  private static RunHooks hooks(EngineRun run) {
+    return RunHooks.NONE.recording(run.shared().tasks().applied().checkout());
+  }
+
+  /** Finds the replaced leftovers, and lets the run remove them. */
+  static Optional<Renames> prepare(EngineRun run, Reversal.Prune prune) {
+    Map<HostName, List<Candidate>> found = new TreeMap<>();
+    return check(run, search -> found.putAll(search.find(Optional.of(prune))))
+        .flatMap(check -> prepare(run, prune, check, found));
+  }
+
+  private static Optional<Renames> prepare(
+      EngineRun run, Reversal.Prune prune, EngineRun check, Map<HostName, List<Candidate>> found) {
+    found
+        .values()
+        .forEach(
+            all ->
+                all.replaceAll(
+                    each ->
+                        each.matches(prune.forgotten()) ? each.keptBy(KeepRule.FORGOTTEN) : each));
+    found
+        .entrySet()
+        .removeIf(
+            each ->
+                Replacement.among(each.getValue(), check.host(each.getKey()).orElseThrow())
+                    .isEmpty());
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    ProjectChecks checks =
+        new ProjectChecks(
+            _ -> check, (other, hosts) -> other.check(hosts, run.options(), hooks(run)));
+    prune.project().others().get().forEach(other -> checks.consult(other, found));
+    Map<HostName, List<Replacement>> due = new HashMap<>();
+    found.forEach(
+        (host, all) -> due.put(host, Replacement.among(all, check.host(host).orElseThrow())));
+    return Optional.of(new Renames(run, check.shared().tasks().applied(), due));
+  }
+
+  /** Lets the check before a safe apply expect the same removals. */
+  void showTo(EngineRun check) {
+    Renames _ = new Renames(check, listed, due);
+  }
+
+  /** Returns whether a host has lost something that only a successful run replaces. */
+  boolean hasPruned(HostName host) {
+    return pruned.contains(host);
+  }
+
+  @Override
+  public boolean precedes(TaskInstance task, HostRun host) {
+    return due.getOrDefault(host.name(), List.of()).stream()
+        .anyMatch(each -> each.tasks().contains(Replacement.place(task.task())));
+  }
+
+  @Override
+  public void run(
+      TaskInstance task, List<HostRun> hosts, BiConsumer<TaskInstance, List<HostRun>> runner) {
+    List<HostPrune> all =
+        hosts.stream()
+            .map(host -> new HostPrune(new Restorations.Work(host, task.play()), take(task, host)))
+            .toList();
+    if (context.mode().check()) {
+      for (HostPrune each : all) {
+        each.leftovers().stream()
+            .filter(leftover -> leftover.now().isPath())
+            .forEach(
+                leftover ->
+                    context
+                        .validations()
+                        .addRemoval(task, each.host(), RemotePath.of(leftover.now().file())));
+      }
+    } else if (!context.mode().checks(task)) {
+      remove(task, all, runner);
+    }
+  }
+
+  private List<Candidate> take(TaskInstance task, HostRun host) {
+    List<Candidate> now = new ArrayList<>();
+    List<Replacement> later = new ArrayList<>();
+    for (Replacement each : due.getOrDefault(host.name(), List.of())) {
+      if (each.tasks().contains(Replacement.place(task.task()))) {
+        now.addAll(each.leftovers());
+      } else {
+        later.add(each);
+      }
+    }
+    due.put(host.name(), later);
+    // A play with another connection may be on another machine.
+    return now.stream()
+            .allMatch(each -> each.owner().session().target().equals(host.session().target()))
+        ? Dependencies.settle(now)
+        : List.of();
+  }
+
+  private void remove(
+      TaskInstance task, List<HostPrune> all, BiConsumer<TaskInstance, List<HostRun>> runner) {
+    if (!context.undo().isRecording()) {
+      context.undo().start(() -> context.undo().describe(SavedRun.APPLY, ""));
+    }
+    PruneRecords records = new PruneRecords(context, listed);
+    Set<HostPrune> locked = ConcurrentHashMap.newKeySet();
+    context
+        .executor()
+        .runUntilBlocked(
+            all,
+            each ->
+                TaskRunner.catchingUnreachable(
+                    context,
+                    each.host(),
+                    () -> {
+                      if (!each.leftovers().isEmpty() && records.begin(each)) {
+                        locked.add(each);
+                      }
+                    }));
+    List<HostPrune> hosts = all.stream().filter(locked::contains).toList();
+    List<Restorations.Work> work = hosts.stream().map(HostPrune::removingAll).toList();
+    Restorations restorations = Restorations.of(run);
+    // A handler may have got a new name together with its service.
+    restorations.findHandlers(work, run.plays(), _ -> {});
+    restorations.announce(work);
+    List<HostRun> ready =
+        hosts.stream().map(HostPrune::host).filter(host -> !host.isFailed()).toList();
+    if (ready.isEmpty()) {
+      return;
+    }
+    pruned.addAll(EngineRun.names(ready));
+    runner.accept(restorations.task(PruneRun.TASK, task.play(), work), ready);
+    hosts.stream()
+        .filter(each -> !each.host().isFailed() && !context.interruption().isRequested())
+        .forEach(records::end);
+    for (Restorations.Work each : work) {
+      each.due()
+          .forEach(
+              handler ->
+                  handler
+                      .play()
+                      .handlers()
+                      .notifyMarked(
+                          each.host(), handler.handler(), handler.marker(), handler.as()));
+    }
+  }
+
+  /**
+   * Names the way back for the hosts that have failed after a removal, in a run that undoes nothing
+   * itself.
+   */
+  void warnOfFailures() {
+    for (HostRun host : run.shared().hosts().all()) {
+      if (hasPruned(host.name()) && host.isFailed() && !run.options().records().isGuarded()) {
+        // Reports print the failure now, and so before its advice.
+        context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
+        context
+            .events()
+            .warn(
+                Diagnostic.warning(
+                    "Replacement unfinished",
+                    Place.NONE,
+                    "%s has failed after plumb removed what a task replaces. Correct the cause and apply again, or bring it back:\n    plumb undo %s --limit %s --partial"
+                        .formatted(host.name(), context.undo().run().id(), host.name())));
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A task whose file gets another name. {@code PruneLabTest} has units and nginx. */
+@Tag("slow")
+class RenameTest extends TeamFixture {
+
+  /** It fails for two files, as a server does for two sites of one name. */
+  private static final String RELOAD = "shell: 'ls ~d >>~loaded; test $(ls ~d | wc -l) = 1'";
+
+  RenameTest(@TempDir Path top) {
+    super(top);
+    sh("mkdir ~d");
+  }
+
+  private static String site(String name) {
+    return "{name: site, copy: {dest: ~d/%s, content: x}, notify: reload}".formatted(name);
+  }
+
+  private static String sites(String names) {
+    return "{name: sites, copy: {dest: '~d/${item}', content: x}, loop: [%s], notify: reload}"
+        .formatted(names);
+  }
+
+  @Override
+  String play(String hosts, String... tasks) {
+    return super.play(hosts, tasks) + onHost("  handlers: [{name: reload, " + RELOAD + "}]\n");
+  }
+
+  private String[] entries() {
+    return top.resolve("h/d").toFile().list();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --safe", " --no-lookahead"})
+  void removesTheFormerFileFirstAndUndoesBoth(String options) {
+    apply("a", site("shop"));
+    declare("b", site("store"));
+
+    plumb(0, "apply site.yml --prune --forget ~a" + options);
+    assertThat(top.resolve("h/loaded")).hasContent("shop\nstore");
+    assertThat(plumb(0, "check site.yml")).doesNotContain("leftover");
+
+    plumb(0, "undo last");
+    assertThat(entries()).containsExactly("shop");
+    plumb(0, "apply site.yml --prune");
+    assertThat(entries()).containsExactly("store");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void namesTheFormerFileAndACommandThatWorksAfterAFailure(boolean loops) {
+    apply(loops ? sites("shop") : site("shop"));
+    declare(loops ? sites("store") : site("store"));
+
+    assertThat(plumb(3, "apply site.yml"))
+        .contains("no longer declares ~d/shop", "plumb apply site.yml --connection local --prune");
+
+    plumb(0, "apply site.yml --prune");
+    assertThat(entries()).containsExactly("store");
+  }
+
+  @Test
+  void removesALinkWithItsFile() {
+    String link = "{name: link, file: {src: ~%s, dest: ~d/%<s, state: link}, notify: reload}";
+    String file = "{name: file, copy: {dest: ~%s, content: x}, notify: reload}";
+    apply(file.formatted("shop"), link.formatted("shop"));
+    declare(file.formatted("store"), link.formatted("store"));
+
+    plumb(0, "apply site.yml --prune");
+
+    assertThat(files()).containsExactlyInAnyOrder("d", "loaded", "store");
+    assertThat(top.resolve("h/loaded")).hasContent("shop\nstore");
+  }
+
+  @Test
+  void leavesWhatNothingReplacesUntilTheEnd() {
+    String kept = "{name: jobs, copy: {dest: '~${item}', content: x}, loop: [%s], notify: reload}";
+    String release = "{name: release, file: {path: ~%s, state: directory}, notify: reload}";
+    apply(site("shop"), kept.formatted("a, b"), release.formatted("v1"));
+    declare(site("shop"), kept.formatted("a"), release.formatted("v2"), "shell: 'ls ~ >>~v2/list'");
+
+    plumb(0, "apply site.yml --prune");
+
+    assertThat(top.resolve("h/v2/list")).content().contains("b\n", "v1\n");
+    assertThat(files()).doesNotContain("b", "v1");
+  }
+
+  @Test
+  void keepsAFormerFileThatAnotherTaskOrPlaybookDeclares() {
+    apply(site("shop"));
+    at.write("other.yml", play("all", "{copy: {dest: ~d/shop, content: x}}"));
+    declare(site("store"));
+
+    plumb(3, "apply site.yml --prune");
+
+    assertThat(entries()).containsExactlyInAnyOrder("shop", "store");
+  }
+
+  @Test
+  void bringsTheFormerFileBackIfItsSuccessorFails() {
+    sh("sed -i /keep_undo/d plumb.yml");
+    apply(site("shop"));
+    declare(site("store"), "{command: 'false', changed_when: false}");
+
+    plumb(3, "apply site.yml --prune --safe");
+    assertThat(entries()).containsExactly("shop");
+
+    String undo =
+        plumb(3, "apply site.yml --prune")
+            .replaceFirst("(?s).*Replacement unfinished.*?plumb (undo [^\\n]*).*", "$1");
+    assertThat(entries()).containsExactly("store");
+    plumb(0, undo);
+    assertThat(entries()).containsExactly("shop");
+  }
+
+  @Test
+  void showsTheRemovalToTheValidators() {
+    String task =
+        "{name: site, copy: {dest: ~d/%s, content: x, validate: \"sh -c 'test ! -e ~d/%s' %%s\"}, notify: reload}";
+    apply(task.formatted("shop", "store"));
+    declare(task.formatted("store", "shop"));
+
+    assertThat(plumb(3, "apply site.yml --safe")).contains("no longer declares ~d/shop");
+    plumb(0, "apply site.yml --safe --prune");
+
+    assertThat(entries()).containsExactly("store");
+  }
+}
