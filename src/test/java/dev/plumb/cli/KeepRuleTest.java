@@ -170,7 +170,13 @@ class KeepRuleTest extends TeamFixture {
         dropped("b");
         return " --forget ~b";
       }
-      case ONLY_BY_NAME, UNIT_FILE_STAYS, OTHER_CONNECTION, REFUSED, OWN_LOGIN, LOGIN_UNKNOWN ->
+      case ONLY_BY_NAME,
+          HOME_OF_REMOVED,
+          UNIT_FILE_STAYS,
+          OTHER_CONNECTION,
+          REFUSED,
+          OWN_LOGIN,
+          LOGIN_UNKNOWN ->
           throw new IllegalArgumentException("needs the lab");
     }
     return "";
