@@ -10,7 +10,6 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.task.EventPublisher;
-import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.project.playbook.Play;
@@ -171,7 +170,7 @@ public final class Aftercare implements RunFollower {
   @Override
   public boolean admit(List<PlayRun> plays) {
     renames = prune.filter(_ -> !plays.isEmpty()).flatMap(each -> Renames.prepare(run, each));
-    renames.ifPresent(each -> protection.failures().undoAlso(each::hasPruned));
+    renames.ifPresent(each -> protection.failures().undoAlso(each::lacksSuccessor));
     if (isSafeApply()
         && !plays.isEmpty()
         && !Preflight.admit(
@@ -186,7 +185,7 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public void afterValidators() {
-    renames.ifPresent(Renames::warnOfFailures);
+    renames.ifPresent(each -> each.warnOfUnfinished(protection.failures()::isUndone));
     project.filter(_ -> prune.isEmpty()).ifPresent(scope -> RenameAdvice.publish(run, scope));
   }
 
@@ -218,14 +217,16 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public Optional<UndoRecorder.End> endOfLog(Set<HostName> hosts) {
+    if (renames.filter(each -> each.needsLog(hosts)).isPresent()) {
+      return Optional.of(UndoRecorder.End.FAILED);
+    }
     // Without these settings, only the removal of a replaced leftover has begun a log.
     RecordOptions options = run.options().records();
     boolean isUnwanted =
         options.keepUndo() == 0
             && !options.isGuarded()
             && renames.isPresent()
-            && !run.shared().tasks().interruption().isRequested()
-            && hosts.stream().flatMap(host -> run.host(host).stream()).noneMatch(HostRun::isFailed);
+            && !run.shared().tasks().interruption().isRequested();
     return isUnwanted ? Optional.of(UndoRecorder.End.DISCARDED) : protection.failures().end(hosts);
   }
 }

@@ -51,7 +51,7 @@ final class FailureUndo {
   private final Set<HostName> restored = new HashSet<>();
   private final Map<HostName, String> lastUndone = new HashMap<>();
   private @Nullable List<HostRun> failedAtEnd;
-  private Predicate<HostName> lacksSuccessor = _ -> false;
+  private Predicate<HostRun> lacksSuccessor = _ -> false;
 
   FailureUndo(EngineRun run) {
     this.run = run;
@@ -61,8 +61,10 @@ final class FailureUndo {
     this.outages = run.outages();
   }
 
-  /** Counts each failure of some hosts as harm: they have lost a leftover for its successor. */
-  void undoAlso(Predicate<HostName> hosts) {
+  /**
+   * Counts each failure of some hosts as harm: they have lost a leftover, and lack its successor.
+   */
+  void undoAlso(Predicate<HostRun> hosts) {
     lacksSuccessor = hosts;
   }
 
@@ -93,9 +95,7 @@ final class FailureUndo {
   List<HostRun> harmful(Collection<HostRun> hosts) {
     return undoable(hosts)
         .filter(
-            host ->
-                !host.isUnreachable()
-                    && (outages.isHarmful(host) || lacksSuccessor.test(host.name())))
+            host -> !host.isUnreachable() && (outages.isHarmful(host) || lacksSuccessor.test(host)))
         .toList();
   }
 

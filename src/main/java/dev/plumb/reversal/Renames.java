@@ -8,6 +8,7 @@ import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.TaskRunner;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.Dependencies;
 import dev.plumb.engine.leftover.KeepRule;
@@ -17,9 +18,12 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Preludes;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +34,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Removes each leftover right before the task that replaces it, within the apply and its undo. A
@@ -41,7 +47,8 @@ final class Renames implements Preludes.Work {
   private final TaskContext context;
   private final DriftTracker listed;
   private final Map<HostName, List<Replacement>> due;
-  private final Set<HostName> pruned = new HashSet<>();
+  private final Map<HostName, List<Replacement>> begun = new HashMap<>();
+  private final Set<HostName> unfinished = new HashSet<>();
 
   /**
    * @param listed the records as they were when the leftovers were listed
@@ -117,15 +124,33 @@ final class Renames implements Preludes.Work {
     Renames _ = new Renames(check, listed, due);
   }
 
-  /** Returns whether a host has lost something that only a successful run replaces. */
-  boolean hasPruned(HostName host) {
-    return pruned.contains(host);
+  /** Asks a host whether it has lost a leftover without getting its successor. */
+  boolean lacksSuccessor(HostRun host) {
+    boolean hasEndedEarly = host.isFailed() || run.hasStopped(host.name());
+    try {
+      return begun.getOrDefault(host.name(), List.of()).stream()
+          .anyMatch(
+              each ->
+                  host.isUnreachable()
+                      || !host.session()
+                          .queryNow(
+                              RoundTrip.Cause.LATER_PROBES,
+                              each.leftovers().getFirst().owner().as(),
+                              each.isInPlace(hasEndedEarly))
+                          .equals(Reading.of(true)));
+    } catch (UnreachableException _) {
+      return true;
+    }
+  }
+
+  /** Returns whether one of some hosts needs its log to get a leftover back. */
+  boolean needsLog(Set<HostName> hosts) {
+    return !Collections.disjoint(unfinished, hosts);
   }
 
   @Override
   public boolean precedes(TaskInstance task, HostRun host) {
-    return due.getOrDefault(host.name(), List.of()).stream()
-        .anyMatch(each -> each.tasks().contains(Replacement.place(task.task())));
+    return due.getOrDefault(host.name(), List.of()).stream().anyMatch(each -> each.precedes(task));
   }
 
   @Override
@@ -151,21 +176,23 @@ final class Renames implements Preludes.Work {
   }
 
   private List<Candidate> take(TaskInstance task, HostRun host) {
-    List<Candidate> now = new ArrayList<>();
-    List<Replacement> later = new ArrayList<>();
-    for (Replacement each : due.getOrDefault(host.name(), List.of())) {
-      if (each.tasks().contains(Replacement.place(task.task()))) {
-        now.addAll(each.leftovers());
-      } else {
-        later.add(each);
-      }
-    }
-    due.put(host.name(), later);
+    Map<Boolean, List<Replacement>> byTurn =
+        due.getOrDefault(host.name(), List.of()).stream()
+            .collect(Collectors.partitioningBy(each -> each.precedes(task)));
+    due.put(host.name(), byTurn.getOrDefault(false, List.of()));
     // A play with another connection may be on another machine.
-    return now.stream()
-            .allMatch(each -> each.owner().session().target().equals(host.session().target()))
-        ? Dependencies.settle(now)
-        : List.of();
+    List<Replacement> now =
+        byTurn.getOrDefault(true, List.of()).stream()
+            .filter(
+                each ->
+                    each.leftovers().stream()
+                        .allMatch(
+                            one -> one.owner().session().target().equals(host.session().target())))
+            .toList();
+    if (!context.mode().checks(task)) {
+      begun.computeIfAbsent(host.name(), _ -> new ArrayList<>()).addAll(now);
+    }
+    return Dependencies.settle(now.stream().flatMap(each -> each.leftovers().stream()).toList());
   }
 
   private void remove(
@@ -199,7 +226,7 @@ final class Renames implements Preludes.Work {
     if (ready.isEmpty()) {
       return;
     }
-    pruned.addAll(EngineRun.names(ready));
+
     runner.accept(restorations.task(PruneRun.TASK, task.play(), work), ready);
     hosts.stream()
         .filter(each -> !each.host().isFailed() && !context.interruption().isRequested())
@@ -216,13 +243,11 @@ final class Renames implements Preludes.Work {
     }
   }
 
-  /**
-   * Names the way back for the hosts that have failed after a removal, in a run that undoes nothing
-   * itself.
-   */
-  void warnOfFailures() {
+  /** Names the way back for each host that lacks a successor, unless the run has undone it. */
+  void warnOfUnfinished(Predicate<HostRun> isUndone) {
     for (HostRun host : run.shared().hosts().all()) {
-      if (hasPruned(host.name()) && host.isFailed() && !run.options().records().isGuarded()) {
+      if (!isUndone.test(host) && context.undo().hasState(host.name()) && lacksSuccessor(host)) {
+        unfinished.add(host.name());
         // Reports print the failure now, and so before its advice.
         context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
         context
@@ -231,7 +256,7 @@ final class Renames implements Preludes.Work {
                 Diagnostic.warning(
                     "Replacement unfinished",
                     Place.NONE,
-                    "%s has failed after plumb removed what a task replaces. Correct the cause and apply again, or bring it back:\n    plumb undo %s --limit %s --partial"
+                    "On %s, plumb has removed a leftover, but the task that replaces it has not finished. Correct the cause and apply again, or bring it back:\n    plumb undo %s --limit %s --partial"
                         .formatted(host.name(), context.undo().run().id(), host.name())));
       }
     }

@@ -4,27 +4,39 @@ import dev.plumb.engine.drift.TaskUse;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.Dependencies;
 import dev.plumb.engine.leftover.KeepRule;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostDifferences;
 import dev.plumb.engine.task.HostRun;
+import dev.plumb.module.Resource;
+import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.Command;
 import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Thing;
+import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Leftovers that can go only together, and whose tasks now keep the same under another name: a file
  * with its links, or a unit with its states.
  *
- * @param tasks their places
+ * @param successors the paths that these tasks keep now
  */
-record Replacement(Set<String> tasks, List<Candidate> leftovers) {
+record Replacement(List<HostDifferences.Declared> successors, List<Candidate> leftovers) {
+
+  private static final String IN_PLACE =
+      """
+      # look for the successors
+      for each; do
+        case $each in /*) [ -e "$each" ] || [ -L "$each" ] ;; *) systemctl is-active -q -- "$each" ;; esac || { echo no; exit 0; }
+      done
+      """;
 
   /**
    * Returns whether a program may load a leftover beside its successor. Access is never taken away
@@ -45,8 +57,44 @@ record Replacement(Set<String> tasks, List<Candidate> leftovers) {
             .noneMatch(use -> use.module().matches("(.*\\.)?(get_url|uri)"));
   }
 
-  static String place(Task task) {
-    return task.location().place().toString();
+  /** Returns what tells one use of a task from the others, also in another run. */
+  private static List<Object> use(TaskInstance instance) {
+    Task task = instance.task();
+    return List.of(
+        instance.play().place().toString(),
+        task.location().place().toString(),
+        task.inherited().vars().toString(),
+        task.location().role().map(Role::params).toString(),
+        instance.outerItems().map(Object::toString).toList());
+  }
+
+  boolean precedes(TaskInstance task) {
+    return successors.stream().anyMatch(each -> use(each.task()).equals(use(task)));
+  }
+
+  /**
+   * Returns whether the host has the successors.
+   *
+   * @param mustRun whether a unit that takes the place of a running one must run too
+   */
+  Probe<Boolean> isInPlace(boolean mustRun) {
+    List<String> paths = successors.stream().map(HostDifferences.Declared::path).toList();
+    Stream<String> units =
+        leftovers.stream()
+            .map(Candidate::now)
+            .filter(
+                old ->
+                    mustRun
+                        && old.kind().equals(Resource.RUNNING_SERVICE)
+                        && old.address().contains("system"))
+            .flatMap(
+                old ->
+                    paths.stream()
+                        .map(path -> RemotePath.of(path).name())
+                        .filter(name -> name.endsWith(old.name().replaceFirst(".*\\.", "."))));
+    return Probe.output(
+            Command.shell(IN_PLACE, Stream.concat(paths.stream(), units).toArray(String[]::new)))
+        .map(String::isBlank);
   }
 
   /**
@@ -56,33 +104,35 @@ record Replacement(Set<String> tasks, List<Candidate> leftovers) {
     Map<Task, List<String>> keys = new HashMap<>();
     Map<List<String>, List<HostDifferences.Declared>> byTaskAndDirectory = new HashMap<>();
     for (HostDifferences.Declared each : checked.differences().declared()) {
-      keys.computeIfAbsent(each.task(), TaskUse::keys)
+      keys.computeIfAbsent(each.task().task(), TaskUse::keys)
           .forEach(
               key ->
                   byTaskAndDirectory
                       .computeIfAbsent(List.of(key, directory(each.path())), _ -> new ArrayList<>())
                       .add(each));
     }
-    Map<String, Set<String>> tasks = new HashMap<>();
+    Map<String, List<HostDifferences.Declared>> tasks = new HashMap<>();
     for (Candidate leftover :
         leftovers.stream().filter(each -> each.goes() && canCollide(each)).toList()) {
       for (TaskUse use : leftover.entry().uses()) {
         // A loop that has only lost an item replaces nothing. After a failed apply, the successor
         // exists.
         boolean needsNoProof = use.marks().isEmpty() || checked.handlers().hasPendingHandler();
-        use.keys().stream()
-            .flatMap(
-                key ->
-                    byTaskAndDirectory
-                        .getOrDefault(List.of(key, directory(leftover.now().file())), List.of())
-                        .stream())
-            .filter(successor -> successor.isNew() || needsNoProof)
-            .findFirst()
-            .ifPresent(
-                successor ->
-                    tasks
-                        .computeIfAbsent(group(leftover), _ -> new HashSet<>())
-                        .add(place(successor.task())));
+        List<HostDifferences.Declared> beside =
+            use.keys().stream()
+                .flatMap(
+                    key ->
+                        byTaskAndDirectory
+                            .getOrDefault(List.of(key, directory(leftover.now().file())), List.of())
+                            .stream())
+                .toList();
+        List<HostDifferences.Declared> added =
+            beside.stream().filter(HostDifferences.Declared::isNew).toList();
+        List<HostDifferences.Declared> possible = added.isEmpty() && needsNoProof ? beside : added;
+        // Among several uses of a role, the record does not show which one has made it.
+        if (possible.stream().map(each -> use(each.task())).distinct().count() == 1) {
+          tasks.computeIfAbsent(group(leftover), _ -> new ArrayList<>()).add(possible.getFirst());
+        }
       }
     }
     // What the others need waits for the prune at the end.
@@ -100,7 +150,7 @@ record Replacement(Set<String> tasks, List<Candidate> leftovers) {
                     .computeIfAbsent(
                         group(each),
                         name ->
-                            new Replacement(tasks.getOrDefault(name, Set.of()), new ArrayList<>()))
+                            new Replacement(tasks.getOrDefault(name, List.of()), new ArrayList<>()))
                     .leftovers()
                     .add(each));
     return List.copyOf(found.values());

@@ -14,7 +14,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RenameTest extends TeamFixture {
 
   /** It fails for two files, as a server does for two sites of one name. */
-  private static final String RELOAD = "shell: 'ls ~d >>~loaded; test $(ls ~d | wc -l) = 1'";
+  private static final String RELOAD = "shell: 'ls ~d >>~loaded; test $(ls ~d | wc -l) -le 1'";
+
+  /** Its validator passes in a check, where nothing has written ~began. */
+  private static final String REJECTED =
+      "{name: site, copy: {dest: ~d/store, content: x, validate: \"sh -c 'test ! -e ~began' %s\"}, notify: reload}";
+
+  private static final String BEGIN = "{command: touch ~began, changed_when: false}";
 
   RenameTest(@TempDir Path top) {
     super(top);
@@ -109,7 +115,7 @@ class RenameTest extends TeamFixture {
   void bringsTheFormerFileBackIfItsSuccessorFails() {
     sh("sed -i /keep_undo/d plumb.yml");
     apply(site("shop"));
-    declare(site("store"), "{command: 'false', changed_when: false}");
+    declare(BEGIN, REJECTED);
 
     plumb(3, "apply site.yml --prune --safe");
     assertThat(entries()).containsExactly("shop");
@@ -117,7 +123,7 @@ class RenameTest extends TeamFixture {
     String undo =
         plumb(3, "apply site.yml --prune")
             .replaceFirst("(?s).*Replacement unfinished.*?plumb (undo [^\\n]*).*", "$1");
-    assertThat(entries()).containsExactly("store");
+    assertThat(entries()).isEmpty();
     plumb(0, undo);
     assertThat(entries()).containsExactly("shop");
   }
@@ -133,5 +139,49 @@ class RenameTest extends TeamFixture {
     plumb(0, "apply site.yml --safe --prune");
 
     assertThat(entries()).containsExactly("store");
+  }
+
+  @Test
+  void namesTheWayBackIfTheFailureOfTheSuccessorIsIgnored() {
+    sh("sed -i /keep_undo/d plumb.yml");
+    apply(site("shop"));
+    declare(BEGIN, REJECTED.replace("notify: reload", "ignore_errors: true"));
+
+    String out = plumb(0, "apply site.yml --prune");
+    plumb(0, out.replaceFirst("(?s).*Replacement unfinished.*?plumb (undo [^\\n]*).*", "$1"));
+
+    assertThat(entries()).containsExactly("shop");
+  }
+
+  @Test
+  void keepsAFinishedRenameBesideAChangeThatStays() {
+    apply(site("shop"));
+    declare(site("store"), "command: touch ~migrated", "command: 'false'");
+
+    assertThat(plumb(3, "apply site.yml --prune --safe")).doesNotContain("Replacement unfinished");
+
+    assertThat(entries()).containsExactly("store");
+  }
+
+  @Test
+  void waitsForTheUseOfARoleThatReplacesIt() {
+    at.write(
+        "roles/app/tasks/main.yml",
+        onHost(
+            """
+        - {shell: 'echo $(ls ~apps) >>~seen', changed_when: false}
+        - {name: app, copy: {dest: '~apps/${app}', content: x}, notify: noted}
+        """));
+    at.write("roles/app/handlers/main.yml", "- {name: noted, command: 'true'}");
+    String site = "[{hosts: all, roles: [{role: app, app: blog}, {role: app, app: %s}]}]";
+    sh("mkdir ~apps");
+    at.write("site.yml", site.formatted("shop"));
+    plumb(0, "apply site.yml");
+    at.write("site.yml", site.formatted("store"));
+
+    assertThat(plumb(0, "apply site.yml --prune"))
+        .containsSubsequence("prune (item ~apps/shop)", "app");
+
+    assertThat(top.resolve("h/seen")).content().endsWith("blog shop\nblog shop\n");
   }
 }

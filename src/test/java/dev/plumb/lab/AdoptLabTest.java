@@ -33,6 +33,7 @@ class AdoptLabTest {
       install -dm 700 -o kept -g kept ~kept/.ssh; install -m 600 -o kept -g kept /dev/null ~kept/.ssh/authorized_keys
       echo 'from="10.0.0.1",no-pty ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDZQuPeGe5yUisSPwzhoaX1mAulbzMmb5jGrzsApAGKb kept@laptop' >~kept/.ssh/authorized_keys
       printf '%s\\n' '5 4 * * * echo kept ${HOME} {{ y }}' '#Ansible: named' '@daily echo kept' | crontab -u kept -
+      echo '0 3 * * * root echo kept' >>/etc/crontab
       echo 'kept ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/kept; chmod 440 /etc/sudoers.d/kept
       cd /etc/systemd/system; mkdir kept.service.d; printf '[Service]\\nNice=1\\n' >kept.service.d/nice.conf
       printf '[Service]\\nExecStart=/bin/sleep 1d\\n[Install]\\nWantedBy=multi-user.target\\n' | tee kept-off.service >kept.service
@@ -41,7 +42,7 @@ class AdoptLabTest {
 
   private static final String STATE =
       """
-      getent passwd kept; id -Gn kept | xargs -n1 | sort; cat ~kept/.ssh/authorized_keys; crontab -u kept -l
+      getent passwd kept; id -Gn kept | xargs -n1 | sort; cat ~kept/.ssh/authorized_keys; crontab -u kept -l; grep kept /etc/crontab
       for file in /etc/sudoers.d/kept /etc/systemd/system/kept*.service /etc/systemd/system/kept*/*; do stat -c '%n %a %U' $file; cat $file; done
       systemctl is-enabled kept kept-off; systemctl is-active kept kept-off; true
       """;
@@ -54,7 +55,7 @@ class AdoptLabTest {
       LabHosts.output(
           host,
           own(
-              "systemctl disable --now kept; crontab -u kept -r; userdel -r kept; groupdel kept-team; rm -rf /etc/sudoers.d/kept /etc/systemd/system/kept*; systemctl daemon-reload"));
+              "systemctl disable --now kept; crontab -u kept -r; sed -i /kept/d /etc/crontab; userdel -r kept; groupdel kept-team; rm -rf /etc/sudoers.d/kept /etc/systemd/system/kept*; systemctl daemon-reload"));
     }
   }
 
@@ -69,7 +70,7 @@ class AdoptLabTest {
     assertThat(plumb(6, "adopt", option, "-l", "node1", own("kept@laptop")))
         .contains(own("It needs the account kept, which is undeclared too."));
     assertThat(plumb(0, "adopt", option, "-l", "node1", "*kept*"))
-        .contains("would also run on node2.", "Passwords are not adopted", "Adopted 9 of 9")
+        .contains("would also run on node2.", "Passwords are not adopted", "Adopted 10 of 10")
         .doesNotContain("abcdefghij");
     Files.writeString(site, "- import_playbook: adopted-node1.yml\n", StandardOpenOption.APPEND);
 

@@ -24,13 +24,13 @@ public final class HostDifferences {
   private boolean hasUndoneTask;
 
   /** A path that a task keeps, and whether the host lacks it. */
-  public record Declared(Task task, String path, boolean isNew) {}
+  public record Declared(TaskInstance task, String path, boolean isNew) {}
 
   /** The plan counts, because a status can hide it: as unknown, or by {@code changed_when}. */
   <S extends Record, T> void planned(HostCall<S, T> on, T state, Plan<T> plan) {
     for (Thing thing : on.probed(state).things().values()) {
       if (thing.isPath() && !(thing.isAbsent() && plan instanceof Plan.InSync<T>)) {
-        declared.add(new Declared(on.call().instance().task(), thing.file(), thing.isAbsent()));
+        declared.add(new Declared(on.call().instance(), thing.file(), thing.isAbsent()));
       }
     }
     if (plan instanceof Plan.InSync<T>) {

@@ -57,6 +57,14 @@ record AccessTasks(
     if (thing.kind().equals(Thing.CRONTAB_LINE)) {
       return List.of(job(addition));
     }
+    if (thing.kind().equals(Thing.LINE)) {
+      refuseSecret(addition, thing.name());
+      return List.of(
+          NewTask.of(
+                  Order.JOB, "Job in " + thing.file() + ": " + thing.name().strip(), "lineinfile")
+              .with("path", thing.file())
+              .with("line", thing.name()));
+    }
     if (thing.module().equals("authorized_key")) {
       return List.of(key(addition));
     }
