@@ -38,7 +38,7 @@ enum FleetUse {
       """
       --allow-unknown --ansible-plugins --approve --lab --lab-name --live --module-path --output
       --plan --relay --safe --start-at-task --step --undo-on-failure --allow-declared
-      --prune --reviewed --undeclared
+      --prune --also --forget --reviewed --undeclared
       """);
 
   private final String options;
