@@ -6,7 +6,7 @@
     - tags: prepare
       delegate_to: localhost
       get_url:
-        url: https://conda.anaconda.org/conda-forge/linux-64/docker-compose-5.5.1-hfc2019e_0.conda
+        url: ${from_json(pipe('micromamba config list --json --all channel_alias')).channel_alias}/conda-forge/linux-64/docker-compose-5.5.1-hfc2019e_0.conda
         checksum: sha256:3e0d851dd1a79de75ae7b07d4821179dac2724d870a76b207a6832670bec1bc0
         dest: ../../../../target/compose.conda
         mode: "0644"

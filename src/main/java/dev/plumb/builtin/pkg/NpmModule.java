@@ -51,7 +51,7 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
       @Arg(doc = "Whether to omit packages for developers.") boolean production,
       @Arg(doc = "Whether to install exactly what package-lock.json lists.") boolean ci,
       @Arg(doc = "Whether to run no scripts of packages.") boolean ignoreScripts,
-      @Arg(doc = "The registry.", example = "https://registry.npmjs.org") Optional<String> registry,
+      @Arg(doc = "The registry.", example = "https://npm.example.com") Optional<String> registry,
       @Arg(doc = "The program.", example = "/opt/node/bin/npm", defaultValue = "npm")
           String executable)
       implements StatesEffects {
