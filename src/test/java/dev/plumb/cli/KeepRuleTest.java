@@ -198,14 +198,21 @@ class KeepRuleTest extends TeamFixture {
         page.substring(0, page.indexOf(BEGIN))
             + BEGIN
             + Stream.of(KeepRule.values())
-                .map(rule -> "| " + rule.sentence() + " | " + rule.wayOut() + " |")
+                .map(KeepRuleTest::row)
                 .collect(
                     Collectors.joining(
-                        "\n", "| a thing stays if | what to do |\n| --- | --- |\n", "\n"))
+                        "\n",
+                        "| the list says | meaning | what to do |\n| --- | --- | --- |\n",
+                        "\n"))
             + page.substring(page.indexOf("<!-- end of rules -->"));
     if (Boolean.getBoolean("plumb.record")) {
       Files.writeString(PAGE, expected);
     }
     assertThat(PAGE).hasContent(expected);
+  }
+
+  private static String row(KeepRule rule) {
+    return "| %s | %s | %s |"
+        .formatted(rule.because("...", "...").text(), rule.sentence(), rule.wayOut());
   }
 }
