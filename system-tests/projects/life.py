@@ -28,8 +28,9 @@ from lab import Lab  # type: ignore
 # Each is a method of Life. A run may refuse the mistakes.
 CORRECT = ("apply", "sync", "check", "plan", "safe", "second", "edit", "drift", "exclusive", "prune", "undo", "reboot")
 MISTAKES = ("typo", "firewall")
-# These need no other stage.
+# Each of these parts needs no other stage.
 OF_PLANS = ("apply", "plan", "edit", "drift")
+OF_PRUNES = ("apply", "exclusive", "prune", "undo")
 FETCHING = threading.Lock()
 PLANT = Path(__file__).with_name("plant.sh").read_text()
 T = TypeVar("T")

@@ -42,7 +42,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -64,7 +63,7 @@ final class AdditionSearch {
   private final Set<List<Object>> onlyListed = ConcurrentHashMap.newKeySet();
   private final Queue<Places> usualPlaces = new ConcurrentLinkedQueue<>();
   private final Queue<Addition> leftoverMembers = new ConcurrentLinkedQueue<>();
-  private final Map<HostName, List<String>> missing = new ConcurrentHashMap<>();
+  private final MissingPlaces missing = new MissingPlaces();
   private final Map<HostName, Places> exclusive = new ConcurrentHashMap<>();
 
   /**
@@ -345,45 +344,8 @@ final class AdditionSearch {
     return plays(host).getLast();
   }
 
-  /** Warns of each place that none of its hosts has, unless an apply may still make it. */
   void warnOfMissingPlaces() {
-    Map<Place, List<HostName>> byVariable =
-        missing.keySet().stream()
-            .sorted()
-            .collect(Collectors.groupingBy(this::placeOf, LinkedHashMap::new, Collectors.toList()));
-    byVariable.forEach(
-        (place, hosts) -> {
-          boolean isPending =
-              context.mode().check()
-                  && hosts.stream()
-                      .map(host -> run.host(host).orElseThrow().summary())
-                      .anyMatch(counts -> counts.changed() + counts.unknown() > 0);
-          missing.getOrDefault(hosts.getFirst(), List.of()).stream()
-              .distinct()
-              .filter(name -> !isPending && !Places.isUsual(name))
-              .filter(
-                  name ->
-                      hosts.stream()
-                          .allMatch(host -> missing.getOrDefault(host, List.of()).contains(name)))
-              .forEach(
-                  name ->
-                      context
-                          .events()
-                          .warn(
-                              Diagnostic.warning(
-                                  "Place matches nothing",
-                                  place,
-                                  "\"%s\" names %s, which is not on %s, so nothing is watched there. %s"
-                                      .formatted(
-                                          Places.VARIABLE,
-                                          name,
-                                          Samples.of(hosts.stream().map(HostName::value).toList()),
-                                          name.contains(",")
-                                              ? "Write several names as a list: [one, two]"
-                                              : name.equals("the user all")
-                                                  ? "For all users, write \"*\"."
-                                                  : "Check its spelling."))));
-        });
+    missing.warn(run, this::placeOf);
   }
 
   /**
@@ -391,6 +353,9 @@ final class AdditionSearch {
    * more.
    */
   Optional<String> suggestion(Map<HostName, List<Candidate>> found) {
+    if (!listsUsual) {
+      return Optional.empty();
+    }
     Map<String, String> remarks = new LinkedHashMap<>();
     exclusive.values().stream()
         .flatMap(own -> own.except().stream())
@@ -418,8 +383,7 @@ final class AdditionSearch {
             .distinct()
             .toList();
     return Stream.concat(
-            usualPlaces.stream(),
-            own.stream().filter(_ -> own.size() == 1 && !exclusive.isEmpty() && listsUsual))
+            usualPlaces.stream(), own.stream().filter(_ -> own.size() == 1 && !exclusive.isEmpty()))
         .reduce(Places::and)
         .map(places -> places.excepting(List.copyOf(remarks.keySet())).asVariable(remarks));
   }

@@ -36,6 +36,7 @@ public final class Aftercare implements RunFollower {
   private Optional<ProjectScope> project = Optional.empty();
   private Optional<Reversal.Prune> prune = Optional.empty();
   private Optional<Renames> renames = Optional.empty();
+  private Optional<EngineRun> preflight = Optional.empty();
 
   /**
    * Follows a run that lacks the other playbooks of its project, so it cannot know what is
@@ -176,7 +177,10 @@ public final class Aftercare implements RunFollower {
         && !Preflight.admit(
             run,
             plays.getFirst().target().play(),
-            check -> renames.ifPresent(each -> each.showTo(check)))) {
+            check -> {
+              preflight = Optional.of(check);
+              renames.ifPresent(each -> each.showTo(check));
+            })) {
       return false;
     }
     protection.begin();
@@ -185,8 +189,10 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public void afterValidators() {
-    renames.ifPresent(each -> each.warnOfUnfinished(protection.failures()::isUndone));
-    project.filter(_ -> prune.isEmpty()).ifPresent(scope -> RenameAdvice.publish(run, scope));
+    renames.ifPresent(each -> each.takeBackUnfinished(protection.failures()::isUndone));
+    project
+        .filter(_ -> prune.isEmpty())
+        .ifPresent(scope -> RenameAdvice.publish(run, preflight, scope));
   }
 
   private boolean isSafeApply() {

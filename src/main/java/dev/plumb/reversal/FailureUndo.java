@@ -19,7 +19,6 @@ import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -235,12 +234,9 @@ final class FailureUndo {
   private void undo(List<Restorations.Work> work, Optional<SavedRun> earlier, List<PlayRun> plays) {
     SavedRun undone = earlier.orElseGet(context.undo()::run);
     List<HostRun> hosts = work.stream().map(Restorations.Work::host).toList();
-    List<HostName> names =
-        EngineRun.names(hosts.stream().filter(host -> !host.isUnreachable()).toList());
     context
         .undo()
-        .end(of -> Optional.of(UndoRecorder.End.OPEN).filter(_ -> !Collections.disjoint(of, names)))
-        .forEach(context.applied()::save);
+        .flush(EngineRun.names(hosts.stream().filter(host -> !host.isUnreachable()).toList()));
     List<Runnable> resume = hosts.stream().map(HostRun::suspendFailure).toList();
     hosts.forEach(host -> host.login().beginAgain());
     context

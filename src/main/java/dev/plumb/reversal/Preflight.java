@@ -21,6 +21,7 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.project.playbook.Play;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -57,7 +58,8 @@ final class Preflight {
           before.accept(check);
           context.validations().continueAfter(check.shared().tasks().validations());
           try {
-            check.run(List.of());
+            Event.RunEnded _ =
+                check.run(List.of(), Set.of(), new Aftercare(check, Optional.empty(), _ -> {}));
           } catch (BadInputException e) {
             Diagnostic cause = e.diagnostics().getFirst();
             context

@@ -2,6 +2,7 @@ package dev.plumb.reversal;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.TaskRunner;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.Ledger;
 import dev.plumb.engine.event.Excuse;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What a prune writes to the records of a host.
@@ -41,10 +43,28 @@ record PruneRecords(TaskContext context, DriftTracker listed) {
   }
 
   /**
-   * Locks the host and reads its records again. Returns false if another run has applied a leftover
-   * meanwhile.
+   * Locks the hosts and reads their records again. Returns those on which no other run has applied
+   * a leftover meanwhile.
    */
-  boolean begin(HostPrune host) {
+  List<HostPrune> begin(List<HostPrune> all) {
+    Set<HostPrune> locked = ConcurrentHashMap.newKeySet();
+    context
+        .executor()
+        .runUntilBlocked(
+            all.stream().filter(each -> !each.host().isFailed()).toList(),
+            each ->
+                TaskRunner.catchingUnreachable(
+                    context,
+                    each.host(),
+                    () -> {
+                      if (begin(each)) {
+                        locked.add(each);
+                      }
+                    }));
+    return all.stream().filter(locked::contains).toList();
+  }
+
+  private boolean begin(HostPrune host) {
     Map<RunAs, StringBuilder> lines = new HashMap<>();
     for (Candidate leftover : settled(host)) {
       DriftTracker.Owner owner = owner(host, leftover);

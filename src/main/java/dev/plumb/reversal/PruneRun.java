@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -180,8 +179,7 @@ final class PruneRun {
       HostRun checked = check.host(each.host().name()).orElseThrow();
       List<Candidate> leftovers = found.get(checked.name());
       if (leftovers != null) {
-        leftovers.replaceAll(
-            one -> one.matches(prune.forgotten()) ? one.keptBy(KeepRule.FORGOTTEN) : one);
+        leftovers.replaceAll(prune::mayForget);
         if (!checked.differences().pending().isEmpty()) {
           awaitApply(
               each.host(),
@@ -267,15 +265,7 @@ final class PruneRun {
 
     context.undo().start(() -> context.undo().describe(SavedRun.PRUNE, ""));
     PruneRecords records = new PruneRecords(context, check.shared().tasks().applied());
-    Set<HostPrune> locked = ConcurrentHashMap.newKeySet();
-    forEach(
-        all,
-        each -> {
-          if (records.begin(each)) {
-            locked.add(each);
-          }
-        });
-    List<HostPrune> hosts = all.stream().filter(locked::contains).toList();
+    List<HostPrune> hosts = records.begin(all);
     List<Restorations.Work> planned = hosts.stream().map(HostPrune::removingAll).toList();
     restorations.findHandlers(planned, check.plays(), _ -> {});
     planned.forEach(each -> markers.addAll(each.markers()));
@@ -372,11 +362,7 @@ final class PruneRun {
 
   /** The log records this too, so it always has the first and the last state of the whole prune. */
   private void restore(List<HostPrune> hosts) {
-    Set<HostName> names = Set.copyOf(names(hosts));
-    context
-        .undo()
-        .end(of -> Optional.of(UndoRecorder.End.OPEN).filter(_ -> !Collections.disjoint(of, names)))
-        .forEach(context.applied()::save);
+    context.undo().flush(names(hosts));
     List<Runnable> resume =
         hosts.stream()
             .map(HostPrune::host)

@@ -10,17 +10,16 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.UnreachableException;
-import dev.plumb.value.HostName;
 import dev.plumb.value.Samples;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Names the former files of tasks on hosts that have failed, since a program may have loaded both.
@@ -29,8 +28,12 @@ final class RenameAdvice {
 
   private RenameAdvice() {}
 
-  /** Warns once for each task that has such a file, after the last task of a run. */
-  static void publish(EngineRun run, ProjectScope project) {
+  /**
+   * Warns once for each task that has such a file, after the last task of a run.
+   *
+   * @param preflight the check before a safe apply, which alone has seen the hosts that it rejects
+   */
+  static void publish(EngineRun run, Optional<EngineRun> preflight, ProjectScope project) {
     TaskContext context = run.shared().tasks();
     if (!context.applied().findsLeftovers() || context.interruption().isRequested()) {
       return;
@@ -44,17 +47,13 @@ final class RenameAdvice {
                         && (host.summary().failed() > 0
                             || !run.outages().remaining(host.name()).isEmpty()),
                 project));
-    // The check before a safe apply notes nothing of what its tasks declare.
-    Set<HostName> rejected =
-        run.shared().hosts().all().stream()
-            .filter(HostRun::isExcluded)
-            .map(HostRun::name)
-            .collect(Collectors.toSet());
-    if (!rejected.isEmpty()) {
-      Renames.check(run, _ -> {})
-          .ifPresent(
-              check -> all.addAll(of(check, host -> rejected.contains(host.name()), project)));
-    }
+    preflight.ifPresent(
+        check ->
+            all.addAll(
+                of(
+                    check,
+                    host -> run.host(host.name()).filter(HostRun::isExcluded).isPresent(),
+                    project)));
     if (!all.isEmpty()) {
       // Reports print the failure now, and so before its advice.
       context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
@@ -77,10 +76,14 @@ final class RenameAdvice {
                   each -> TaskUse.keys(each.task()).forEach(key -> ended.put(key, each.task())));
         }
         for (Candidate leftover : leftovers) {
-          leftover.entry().uses().getLast().keys().stream()
+          TaskUse use = leftover.entry().uses().getLast();
+          use.keys().stream()
               .filter(ended::containsKey)
               .findFirst()
               .map(ended::get)
+              .filter(
+                  task ->
+                      !Replacement.mayHaveLostItem(use, host) || host.differences().differs(task))
               .ifPresent(
                   task ->
                       byTask

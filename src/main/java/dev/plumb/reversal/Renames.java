@@ -5,21 +5,18 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.RunHooks;
-import dev.plumb.engine.TaskRunner;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
-import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.event.Excuse;
+import dev.plumb.engine.event.Status;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.Dependencies;
-import dev.plumb.engine.leftover.KeepRule;
 import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Preludes;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.SavedRun;
-import dev.plumb.remote.UnreachableException;
-import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
@@ -43,11 +40,14 @@ import java.util.stream.Collectors;
  */
 final class Renames implements Preludes.Work {
 
+  /** A replacement whose leftovers are gone, and the work that has removed them. */
+  private record Begun(Replacement replacement, HostPrune removal) {}
+
   private final EngineRun run;
   private final TaskContext context;
   private final DriftTracker listed;
   private final Map<HostName, List<Replacement>> due;
-  private final Map<HostName, List<Replacement>> begun = new HashMap<>();
+  private final Map<HostName, List<Begun>> begun = new HashMap<>();
   private final Set<HostName> unfinished = new HashSet<>();
 
   /**
@@ -65,7 +65,7 @@ final class Renames implements Preludes.Work {
    * Checks the playbooks of a run silently; empty if that ends with an error, which the run reports
    * itself.
    */
-  static Optional<EngineRun> check(EngineRun run, Consumer<LeftoverSearch> atEnd) {
+  private static Optional<EngineRun> check(EngineRun run, Consumer<LeftoverSearch> atEnd) {
     EngineRun check =
         run.beside(
             run.playbooks(), run.options().checking(ProbeOptions.Goal.PRUNE), hooks(run), _ -> {});
@@ -93,13 +93,7 @@ final class Renames implements Preludes.Work {
 
   private static Optional<Renames> prepare(
       EngineRun run, Reversal.Prune prune, EngineRun check, Map<HostName, List<Candidate>> found) {
-    found
-        .values()
-        .forEach(
-            all ->
-                all.replaceAll(
-                    each ->
-                        each.matches(prune.forgotten()) ? each.keptBy(KeepRule.FORGOTTEN) : each));
+    found.values().forEach(all -> all.replaceAll(prune::mayForget));
     found
         .entrySet()
         .removeIf(
@@ -126,21 +120,14 @@ final class Renames implements Preludes.Work {
 
   /** Asks a host whether it has lost a leftover without getting its successor. */
   boolean lacksSuccessor(HostRun host) {
+    return !unreplaced(host).isEmpty();
+  }
+
+  private List<Begun> unreplaced(HostRun host) {
     boolean hasEndedEarly = host.isFailed() || run.hasStopped(host.name());
-    try {
-      return begun.getOrDefault(host.name(), List.of()).stream()
-          .anyMatch(
-              each ->
-                  host.isUnreachable()
-                      || !host.session()
-                          .queryNow(
-                              RoundTrip.Cause.LATER_PROBES,
-                              each.leftovers().getFirst().owner().as(),
-                              each.isInPlace(hasEndedEarly))
-                          .equals(Reading.of(true)));
-    } catch (UnreachableException _) {
-      return true;
-    }
+    return begun.getOrDefault(host.name(), List.of()).stream()
+        .filter(each -> !each.replacement().isInPlace(host, hasEndedEarly))
+        .toList();
   }
 
   /** Returns whether one of some hosts needs its log to get a leftover back. */
@@ -156,10 +143,7 @@ final class Renames implements Preludes.Work {
   @Override
   public void run(
       TaskInstance task, List<HostRun> hosts, BiConsumer<TaskInstance, List<HostRun>> runner) {
-    List<HostPrune> all =
-        hosts.stream()
-            .map(host -> new HostPrune(new Restorations.Work(host, task.play()), take(task, host)))
-            .toList();
+    List<HostPrune> all = hosts.stream().map(host -> take(task, host)).toList();
     if (context.mode().check()) {
       for (HostPrune each : all) {
         each.leftovers().stream()
@@ -175,7 +159,7 @@ final class Renames implements Preludes.Work {
     }
   }
 
-  private List<Candidate> take(TaskInstance task, HostRun host) {
+  private HostPrune take(TaskInstance task, HostRun host) {
     Map<Boolean, List<Replacement>> byTurn =
         due.getOrDefault(host.name(), List.of()).stream()
             .collect(Collectors.partitioningBy(each -> each.precedes(task)));
@@ -188,11 +172,21 @@ final class Renames implements Preludes.Work {
                     each.leftovers().stream()
                         .allMatch(
                             one -> one.owner().session().target().equals(host.session().target())))
+            // Beside a successor that works already, it can wait for the prune at the end.
+            .filter(each -> each.isCertain() || !each.isInPlace(host, true))
             .toList();
+    HostPrune removal =
+        new HostPrune(
+            new Restorations.Work(host, task.play()),
+            Dependencies.settle(now.stream().flatMap(each -> each.leftovers().stream()).toList()));
     if (!context.mode().checks(task)) {
-      begun.computeIfAbsent(host.name(), _ -> new ArrayList<>()).addAll(now);
+      now.forEach(
+          each ->
+              begun
+                  .computeIfAbsent(host.name(), _ -> new ArrayList<>())
+                  .add(new Begun(each, removal)));
     }
-    return Dependencies.settle(now.stream().flatMap(each -> each.leftovers().stream()).toList());
+    return removal;
   }
 
   private void remove(
@@ -201,21 +195,8 @@ final class Renames implements Preludes.Work {
       context.undo().start(() -> context.undo().describe(SavedRun.APPLY, ""));
     }
     PruneRecords records = new PruneRecords(context, listed);
-    Set<HostPrune> locked = ConcurrentHashMap.newKeySet();
-    context
-        .executor()
-        .runUntilBlocked(
-            all,
-            each ->
-                TaskRunner.catchingUnreachable(
-                    context,
-                    each.host(),
-                    () -> {
-                      if (!each.leftovers().isEmpty() && records.begin(each)) {
-                        locked.add(each);
-                      }
-                    }));
-    List<HostPrune> hosts = all.stream().filter(locked::contains).toList();
+    List<HostPrune> hosts =
+        records.begin(all.stream().filter(each -> !each.leftovers().isEmpty()).toList());
     List<Restorations.Work> work = hosts.stream().map(HostPrune::removingAll).toList();
     Restorations restorations = Restorations.of(run);
     // A handler may have got a new name together with its service.
@@ -243,22 +224,74 @@ final class Renames implements Preludes.Work {
     }
   }
 
-  /** Names the way back for each host that lacks a successor, unless the run has undone it. */
-  void warnOfUnfinished(Predicate<HostRun> isUndone) {
+  /**
+   * Brings the leftovers back that a host has lost without getting their successors, unless the run
+   * is undone there. The host is then as after an apply without a prune.
+   */
+  void takeBackUnfinished(Predicate<HostRun> isUndone) {
     for (HostRun host : run.shared().hosts().all()) {
-      if (!isUndone.test(host) && context.undo().hasState(host.name()) && lacksSuccessor(host)) {
+      List<Begun> open =
+          !isUndone.test(host) && context.undo().hasState(host.name())
+              ? unreplaced(host)
+              : List.of();
+      if (open.isEmpty()) {
+        continue;
+      }
+      // Reports print the failure now, and so before what follows from it.
+      context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
+      if (!host.isUnreachable() && !context.interruption().isRequested() && bringBack(host, open)) {
+        warn(
+            "Leftover restored",
+            "On %s, the task that replaces a leftover has not finished, so plumb has brought the leftover back. Correct the cause, and apply with --prune again."
+                .formatted(host.name()));
+        if (!host.isFailed() && !run.hasStopped(host.name())) {
+          // The prune after the apply would remove it again.
+          host.count(Status.REFUSED, Excuse.NONE);
+        }
+      } else {
         unfinished.add(host.name());
-        // Reports print the failure now, and so before its advice.
-        context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
-        context
-            .events()
-            .warn(
-                Diagnostic.warning(
-                    "Replacement unfinished",
-                    Place.NONE,
-                    "On %s, plumb has removed a leftover, but the task that replaces it has not finished. Correct the cause and apply again, or bring it back:\n    plumb undo %s --limit %s --partial"
-                        .formatted(host.name(), context.undo().run().id(), host.name())));
+        warn(
+            "Replacement unfinished",
+            "On %s, plumb has removed a leftover, but the task that replaces it has not finished. Correct the cause and apply again, or bring it back:\n    plumb undo %s --limit %s --partial"
+                .formatted(host.name(), context.undo().run().id(), host.name()));
       }
     }
+  }
+
+  /** The log records this too, so a later undo finds the leftovers as they were before the run. */
+  private boolean bringBack(HostRun host, List<Begun> open) {
+    context.undo().flush(Set.of(host.name()));
+    Optional<Runnable> resume =
+        Optional.of(host).filter(HostRun::isFailed).map(HostRun::suspendFailure);
+    Restorations restorations = Restorations.of(run);
+    Restorations.Work work = new Restorations.Work(host, open.getLast().removal().work().play());
+    UndoPlan plan = new UndoPlan(restorations, context.undo().run(), List.of(work), true);
+    boolean hasAll =
+        plan.keepOnly(
+            open.stream()
+                .flatMap(each -> each.replacement().leftovers().stream())
+                .map(Candidate::now)
+                .filter(thing -> !thing.isAbsent())
+                .toList());
+    for (Begun each : open) {
+      each.removal()
+          .work()
+          .recordLines()
+          .forEach((as, lines) -> work.recordLines().merge(as, lines, String::concat));
+      // A unit is started again. Another program must read its files again only if it has done so
+      // without them.
+      if (!each.replacement().hasUnit()) {
+        work.handlers().putAll(each.removal().removing(each.replacement().leftovers()).handlers());
+      }
+    }
+    work.handlers().keySet().removeIf(marker -> !host.handlers().hasStarted(marker));
+    context.gate().lifted(() -> restorations.run("restore", List.of(work), run.plays()));
+    boolean isBack = hasAll && !host.isFailed() && !context.interruption().isRequested();
+    resume.ifPresent(Runnable::run);
+    return isBack;
+  }
+
+  private void warn(String summary, String detail) {
+    context.events().warn(Diagnostic.warning(summary, Place.NONE, detail));
   }
 }

@@ -1,6 +1,7 @@
 package dev.plumb.reversal;
 
 import dev.plumb.engine.drift.TaskUse;
+import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.Dependencies;
 import dev.plumb.engine.leftover.KeepRule;
@@ -11,9 +12,11 @@ import dev.plumb.module.Resource;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.UnreachableException;
 import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Thing;
 import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,8 +30,10 @@ import java.util.stream.Stream;
  * with its links, or a unit with its states.
  *
  * @param successors the paths that these tasks keep now
+ * @param isCertain false if the host has them already, so that they may be older than the leftovers
  */
-record Replacement(List<HostDifferences.Declared> successors, List<Candidate> leftovers) {
+record Replacement(
+    List<HostDifferences.Declared> successors, boolean isCertain, List<Candidate> leftovers) {
 
   private static final String IN_PLACE =
       """
@@ -73,11 +78,28 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
   }
 
   /**
-   * Returns whether the host has the successors.
+   * Asks a host whether it has the successors.
    *
    * @param mustRun whether a unit that takes the place of a running one must run too
    */
-  Probe<Boolean> isInPlace(boolean mustRun) {
+  boolean isInPlace(HostRun host, boolean mustRun) {
+    try {
+      return !host.isUnreachable()
+          && host.session()
+              .queryNow(
+                  RoundTrip.Cause.LATER_PROBES, leftovers.getFirst().owner().as(), probe(mustRun))
+              .equals(Reading.of(true));
+    } catch (UnreachableException _) {
+      return false;
+    }
+  }
+
+  boolean hasUnit() {
+    return leftovers.stream()
+        .anyMatch(each -> Dependencies.UNIT_STATES.contains(each.now().kind()));
+  }
+
+  private Probe<Boolean> probe(boolean mustRun) {
     List<String> paths = successors.stream().map(HostDifferences.Declared::path).toList();
     Stream<String> units =
         leftovers.stream()
@@ -115,9 +137,6 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
     for (Candidate leftover :
         leftovers.stream().filter(each -> each.goes() && canCollide(each)).toList()) {
       for (TaskUse use : leftover.entry().uses()) {
-        // A loop that has only lost an item replaces nothing. After a failed apply, the successor
-        // exists.
-        boolean needsNoProof = use.marks().isEmpty() || checked.handlers().hasPendingHandler();
         List<HostDifferences.Declared> beside =
             use.keys().stream()
                 .flatMap(
@@ -128,7 +147,8 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
                 .toList();
         List<HostDifferences.Declared> added =
             beside.stream().filter(HostDifferences.Declared::isNew).toList();
-        List<HostDifferences.Declared> possible = added.isEmpty() && needsNoProof ? beside : added;
+        List<HostDifferences.Declared> possible =
+            added.isEmpty() && !mayHaveLostItem(use, checked) ? beside : added;
         // Among several uses of a role, the record does not show which one has made it.
         if (possible.stream().map(each -> use(each.task())).distinct().count() == 1) {
           tasks.computeIfAbsent(group(leftover), _ -> new ArrayList<>()).add(possible.getFirst());
@@ -148,12 +168,26 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
             each ->
                 found
                     .computeIfAbsent(
-                        group(each),
-                        name ->
-                            new Replacement(tasks.getOrDefault(name, List.of()), new ArrayList<>()))
+                        group(each), name -> of(tasks.getOrDefault(name, List.of()), checked))
                     .leftovers()
                     .add(each));
     return List.copyOf(found.values());
+  }
+
+  private static Replacement of(List<HostDifferences.Declared> successors, HostRun checked) {
+    return new Replacement(
+        successors,
+        checked.handlers().hasPendingHandler()
+            || successors.stream().anyMatch(HostDifferences.Declared::isNew),
+        new ArrayList<>());
+  }
+
+  /**
+   * Returns whether a loop may merely be shorter now, and so replace nothing. A pending handler
+   * shows that an apply has failed, perhaps after it had written the successor.
+   */
+  static boolean mayHaveLostItem(TaskUse use, HostRun host) {
+    return !use.marks().isEmpty() && !host.handlers().hasPendingHandler();
   }
 
   private static String directory(String path) {

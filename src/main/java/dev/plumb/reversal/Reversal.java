@@ -1,5 +1,7 @@
 package dev.plumb.reversal;
 
+import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.leftover.KeepRule;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.project.playbook.Play;
 import java.util.List;
@@ -25,6 +27,11 @@ public sealed interface Reversal {
     /** Returns a prune of drift, which asks nothing. */
     public static Prune ofDrift(ProjectScope project) {
       return new Prune(List.of(), List.of(), _ -> true, project, true);
+    }
+
+    /** Marks a leftover that the user wants to keep and to forget. */
+    Candidate mayForget(Candidate leftover) {
+      return leftover.matches(forgotten) ? leftover.keptBy(KeepRule.FORGOTTEN) : leftover;
     }
   }
 

@@ -22,6 +22,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.restore.FormerFile;
 import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Restoration;
+import dev.plumb.restore.Thing;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
@@ -350,6 +351,30 @@ final class UndoPlan {
           each.handlers().clear();
           each.calls().removeIf(call -> call.repeated().isPresent());
         });
+  }
+
+  /**
+   * Leaves out all but some things, and the record's lines. Returns whether it can restore each of
+   * them.
+   */
+  boolean keepOnly(List<Thing> things) {
+    dropRestarts();
+    Set<String> names =
+        things.stream()
+            .map(each -> each.isPath() ? each.file() : each.describe())
+            .collect(Collectors.toSet());
+    work.forEach(
+        each -> {
+          each.calls().removeIf(call -> !names.contains(call.item().describe()));
+          each.recordLines().clear();
+        });
+    return work.stream()
+        .allMatch(
+            each ->
+                each.calls().stream()
+                    .map(call -> call.item().describe())
+                    .toList()
+                    .containsAll(names));
   }
 
   private static String list(Set<String> all) {

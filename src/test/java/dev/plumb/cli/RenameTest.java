@@ -120,12 +120,75 @@ class RenameTest extends TeamFixture {
     plumb(3, "apply site.yml --prune --safe");
     assertThat(entries()).containsExactly("shop");
 
-    String undo =
-        plumb(3, "apply site.yml --prune")
-            .replaceFirst("(?s).*Replacement unfinished.*?plumb (undo [^\\n]*).*", "$1");
-    assertThat(entries()).isEmpty();
-    plumb(0, undo);
+    assertThat(plumb(3, "apply site.yml --prune")).contains("Leftover restored");
     assertThat(entries()).containsExactly("shop");
+    assertThat(top.resolve("h/loaded")).hasContent("shop");
+
+    declare(site("store"));
+    plumb(0, "apply site.yml --prune");
+    assertThat(entries()).containsExactly("store");
+  }
+
+  @Test
+  void bringsBackNothingButTheFormerFile() {
+    apply(site("shop"));
+    declare("before", BEGIN, REJECTED);
+
+    plumb(3, "apply site.yml --prune");
+
+    assertThat(entries()).containsExactly("shop");
+    assertThat(files()).contains("before");
+    plumb(0, "undo last");
+    assertThat(entries()).containsExactly("shop");
+    assertThat(files()).doesNotContain("before");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --safe"})
+  void bringsTheFormerFileBackOnAHostThatAnothersFailureStops(String options) {
+    at.write("hosts", "one\ntwo\n");
+    sh("mkdir ~one ~two");
+    String site =
+        """
+        - hosts: all
+          any_errors_fatal: true
+          handlers: [{name: noted, command: 'true'}]
+          tasks:
+            - {name: file, copy: {dest: '~${inventory_hostname}/%s', content: x}, notify: noted}
+            - {command: '%s', when: inventory_hostname == 'one', changed_when: false}
+            - {name: link, file: {src: '~${inventory_hostname}/%1$s', dest: '~d/${inventory_hostname}-%1$s', state: link, force: true}, notify: noted}
+        """;
+    at.write("site.yml", onHost(site.formatted("shop", "true")));
+    plumb(0, "apply site.yml");
+    at.write("site.yml", onHost(site.formatted("store", "false")));
+
+    plumb(3, "apply site.yml --prune" + options);
+
+    assertThat(entries()).containsExactlyInAnyOrder("one-shop", "two-shop");
+    assertThat(top.resolve("h/d/two-shop")).hasContent("x");
+  }
+
+  @Test
+  void namesNoLeftoverOfALoopThatHasOnlyLostAnItem() {
+    String jobs = "{name: jobs, copy: {dest: '~${item}', content: x}, loop: [%s], notify: reload}";
+    apply(jobs.formatted("a, b"));
+    declare(jobs.formatted("a"), "command: 'false'");
+
+    assertThat(plumb(3, "apply site.yml")).doesNotContain("may collide");
+  }
+
+  @Test
+  void checksOnlyOnceBeforeItNamesTheLeftoverOfARejectedFile() {
+    String task =
+        "{name: site, copy: {dest: ~d/%s, content: x, validate: '%s %%s'}, notify: reload}";
+    apply(task.formatted("shop", "true"));
+    declare(
+        "{shell: 'echo run >>~runs', check_mode: false, changed_when: false}",
+        task.formatted("store", "false"));
+
+    assertThat(plumb(3, "apply site.yml --safe")).contains("no longer declares ~d/shop");
+
+    assertThat(top.resolve("h/runs")).hasContent("run");
   }
 
   @Test
@@ -142,15 +205,15 @@ class RenameTest extends TeamFixture {
   }
 
   @Test
-  void namesTheWayBackIfTheFailureOfTheSuccessorIsIgnored() {
+  void loadsTheFormerFileAgainIfTheFailureOfTheSuccessorIsIgnored() {
     sh("sed -i /keep_undo/d plumb.yml");
     apply(site("shop"));
     declare(BEGIN, REJECTED.replace("notify: reload", "ignore_errors: true"));
 
-    String out = plumb(0, "apply site.yml --prune");
-    plumb(0, out.replaceFirst("(?s).*Replacement unfinished.*?plumb (undo [^\\n]*).*", "$1"));
+    assertThat(plumb(6, "apply site.yml --prune")).contains("Leftover restored");
 
     assertThat(entries()).containsExactly("shop");
+    assertThat(top.resolve("h/loaded")).hasContent("shop\nshop");
   }
 
   @Test
@@ -158,7 +221,8 @@ class RenameTest extends TeamFixture {
     apply(site("shop"));
     declare(site("store"), "command: touch ~migrated", "command: 'false'");
 
-    assertThat(plumb(3, "apply site.yml --prune --safe")).doesNotContain("Replacement unfinished");
+    assertThat(plumb(3, "apply site.yml --prune --safe"))
+        .doesNotContain("Replacement unfinished", "Leftover restored");
 
     assertThat(entries()).containsExactly("store");
   }
@@ -183,5 +247,24 @@ class RenameTest extends TeamFixture {
         .containsSubsequence("prune (item ~apps/shop)", "app");
 
     assertThat(top.resolve("h/seen")).content().endsWith("blog shop\nblog shop\n");
+  }
+
+  @Test
+  void keepsTheFileOfADroppedUseOfARoleUntilTheEnd() {
+    at.write(
+        "roles/app/tasks/main.yml",
+        onHost("- {name: app, copy: {dest: '~apps/${app}', content: x}, notify: noted}"));
+    at.write("roles/app/handlers/main.yml", "- {name: noted, command: 'true'}");
+    String site =
+        "[{hosts: all, roles: [{role: app, app: blog}%s], tasks: [shell: 'echo $(ls ~apps) >~seen']}]";
+    sh("mkdir ~apps");
+    at.write("site.yml", onHost(site.formatted(", {role: app, app: shop}")));
+    plumb(0, "apply site.yml");
+    at.write("site.yml", onHost(site.formatted("")));
+
+    plumb(0, "apply site.yml --prune");
+
+    assertThat(top.resolve("h/seen")).hasContent("blog shop");
+    assertThat(top.resolve("h/apps").toFile().list()).containsExactly("blog");
   }
 }

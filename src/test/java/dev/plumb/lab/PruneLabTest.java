@@ -77,6 +77,15 @@ class PruneLabTest {
         .startsWith("active")
         .endsWith(before.lines().toList().getLast());
 
+    declare(
+        "null",
+        server("prune-store", program)
+            .replace("  - {name: service", "  - command: 'false'\n  - {name: service"));
+    assertThat(plumb(3, "apply", "--prune")).contains("Leftover restored");
+    assertThat(on(state + "; rm prune-store.service"))
+        .startsWith("active\ninactive")
+        .endsWith("multi-user.target.wants/prune-shop.service");
+
     declare("null", server("prune-store", program));
     plumb(0, "apply", "--safe", "--prune", "--keep-undo", "1");
     assertThat(on(state))
@@ -143,6 +152,12 @@ class PruneLabTest {
     assertThat(plumb(2, "check"))
         .contains("key quoted", "key numbered", "key matched", "key linked")
         .doesNotContain("/srv/prune/all");
+    on("sed -i 's/^Include/#&/' /etc/ssh/sshd_config");
+    try {
+      assertThat(plumb(2, "check")).as("without the main file's Include").contains("key quoted");
+    } finally {
+      on("sed -i 's/^#Include/Include/' /etc/ssh/sshd_config");
+    }
     plumb(0, "apply", "--prune");
 
     assertThat(on(state)).isEqualTo(before);

@@ -72,6 +72,11 @@ public final class HostDifferences {
     return List.copyOf(pending.values());
   }
 
+  /** Returns whether a task has changed the host, would change it, or has failed. */
+  public boolean differs(Task task) {
+    return found.containsValue(task);
+  }
+
   public List<Declared> declared() {
     return declared;
   }

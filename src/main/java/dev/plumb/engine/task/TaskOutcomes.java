@@ -9,7 +9,6 @@ import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.session.FileTextLoader;
 import dev.plumb.engine.undo.LastingChanges;
 import dev.plumb.module.internal.Housekeeping;
@@ -101,8 +100,7 @@ public final class TaskOutcomes {
               item.item(),
               outcome.status() == Status.SKIPPED && !outcome.isUnknown(),
               failed);
-      if ((failed || outcome.status() == Status.CHANGED)
-          && on.context().preparer().probes().goal() != ProbeOptions.Goal.RUN) {
+      if (failed || outcome.status() == Status.CHANGED) {
         on.host().differences().add(on.instance(), outcome.status().name());
       }
     }

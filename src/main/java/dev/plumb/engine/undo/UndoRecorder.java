@@ -36,6 +36,7 @@ import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -560,6 +561,12 @@ public final class UndoRecorder {
                 (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
     lastSteps.clear();
     return steps;
+  }
+
+  /** Completes the logs of some hosts so far, so that the run itself can read them. */
+  public void flush(Collection<HostName> hosts) {
+    end(of -> Optional.of(End.OPEN).filter(_ -> !Collections.disjoint(of, hosts)))
+        .forEach(applied::save);
   }
 
   /** Lets {@link #end} include the logs that an interrupted attempt has left on a host. */

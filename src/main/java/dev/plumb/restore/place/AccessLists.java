@@ -81,8 +81,10 @@ final class AccessLists {
   }
 
   /** Returns the named groups and users that the host lacks. */
-  Stream<String> missing() {
-    return of("missing").map(Section::name);
+  Stream<Census.Missing> missing() {
+    return Stream.concat(
+        of("no-group").map(each -> new Census.Missing(Census.Missing.Kind.GROUP, each.name())),
+        of("no-user").map(each -> new Census.Missing(Census.Missing.Kind.USER, each.name())));
   }
 
   Places present(List<String> directories) {

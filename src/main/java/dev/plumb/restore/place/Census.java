@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,14 +25,14 @@ import java.util.stream.Stream;
  * All that a host has in some places.
  *
  * @param problems the places that could not be read, each with the reason
- * @param missing the places that the host lacks, for people
+ * @param missing the places that the host lacks
  * @param present the places that the host has
  * @param packaged the paths of packages in the places, and their units
  */
 public record Census(
     List<Addition> entries,
     List<String> problems,
-    List<String> missing,
+    List<Missing> missing,
     Places present,
     Set<String> packaged) {
 
@@ -61,6 +62,29 @@ public record Census(
     public static LoginAccount of(String output, Optional<String> key) {
       List<String> lines = (output + "\n \n").lines().toList();
       return new LoginAccount(lines.get(0), List.of(lines.get(1).split(" ")), key);
+    }
+  }
+
+  /** A place that a host lacks. */
+  public record Missing(Kind kind, String name) {
+    /** What a place can name. */
+    public enum Kind {
+      DIRECTORY,
+      GROUP,
+      USER
+    }
+
+    /** Returns whether it is one of the usual places, which not each host has. */
+    public boolean isUsual() {
+      return switch (kind) {
+        case DIRECTORY -> Places.USUAL.directories().contains(name);
+        case GROUP -> Places.USUAL.groups().contains(name);
+        case USER -> false;
+      };
+    }
+
+    public String describe() {
+      return "the " + kind.name().toLowerCase(Locale.ROOT) + " " + name;
     }
   }
 
@@ -117,7 +141,7 @@ public record Census(
     List<Addition> entries = new ArrayList<>();
     List<String> problems = new ArrayList<>(access.problems());
     List<String> present = new ArrayList<>();
-    List<String> missing = new ArrayList<>(access.missing().toList());
+    List<Missing> missing = new ArrayList<>(access.missing().toList());
     Set<String> packaged = new HashSet<>();
     switch (answers.packaged()) {
       case Reading.Unreadable<String>(String why) ->
@@ -135,7 +159,7 @@ public record Census(
             case Reading.Unreadable<String>(String why) ->
                 problems.add(directory + " cannot be listed: " + why);
             case Reading.Observed<String>(String listing) when listing.isEmpty() ->
-                missing.add("the directory " + directory);
+                missing.add(new Missing(Missing.Kind.DIRECTORY, directory));
             case Reading.Observed<String>(String listing) -> {
               List<String> records = List.of(listing.split("//\n"));
               if (Places.isSystemDirectory(records.getFirst())) {

@@ -189,12 +189,6 @@ public record Places(
         directories, groups, authorizedKeys, crontabs, accounts, patterns, Place.NONE);
   }
 
-  /** Returns whether a place of {@link Census#missing} is one that many hosts have. */
-  public static boolean isUsual(String missing) {
-    return USUAL.directories.stream().map("the directory "::concat).anyMatch(missing::equals)
-        || USUAL.groups.stream().map("the group "::concat).anyMatch(missing::equals);
-  }
-
   /**
    * Returns the variable in YAML.
    *

@@ -6,7 +6,7 @@ section() { printf '%s %s %s\n' "$1" "$(stat -L -c %Y -- "$2" 2>/dev/null || ech
 problem() { printf 'problem 0 %s\n' "$1"; }
 content() { awk '{ print " " $0 }'; }
 
-missing() { printf 'missing 0 %s\n' "$1"; }
+missing() { printf 'no-%s 0 %s\n' "$1" "$2"; }
 # settings DEPTH FILE...: prints the values of AuthorizedKeysFile, also from included files and Match blocks.
 settings() (
   depth=$1
@@ -48,7 +48,8 @@ expand() {
 }
 # keys USER UID HOME
 keys() {
-  [ "$key_files" ] || key_files=$(printf '%s\n' .ssh/authorized_keys .ssh/authorized_keys2 && settings 0 /etc/ssh/sshd_config)
+  # The main file may be unreadable, or below /usr, where it includes the same directory.
+  [ "$key_files" ] || key_files=$({ printf '%s\n' .ssh/authorized_keys .ssh/authorized_keys2; settings 0 /etc/ssh/sshd_config /etc/ssh/sshd_config.d/*.conf; } | awk '!seen[$0]++')
   while IFS= read -r written; do
     expand "$written" "$@"
     # One file can serve all users, and so plumb's login.
@@ -86,14 +87,14 @@ for each; do
   name=${each#*:}
   case $each in
     accounts) [ ! -r /etc/login.defs ] || { section limits /etc/login.defs -; content </etc/login.defs | grep '^ UID_M'; } ;;
-    group:*) entry=$(getent group -- "$name"); case $? in 0) section group /etc/group "$entry"; local_group "${entry%%:*}" ;; 2) missing "the group $name" ;; *) problem "the group $name cannot be read" ;; esac ;;
+    group:*) entry=$(getent group -- "$name"); case $? in 0) section group /etc/group "$entry"; local_group "${entry%%:*}" ;; 2) missing group "$name" ;; *) problem "the group $name cannot be read" ;; esac ;;
     'keys:*') while IFS=: read -r user _ uid _ _ home _; do keys "$user" "$uid" "$home"; done </etc/passwd ;;
-    keys:*) entry=$(getent passwd -- "$name"); case $? in 0) entry=${entry%:*} uid=${entry#*:*:}; keys "$name" "${uid%%:*}" "${entry##*:}" ;; 2) missing "the user $name" ;; *) problem "the account $name cannot be read" ;; esac ;;
+    keys:*) entry=$(getent passwd -- "$name"); case $? in 0) entry=${entry%:*} uid=${entry#*:*:}; keys "$name" "${uid%%:*}" "${entry##*:}" ;; 2) missing user "$name" ;; *) problem "the account $name cannot be read" ;; esac ;;
     'crontab:*')
       table "$self"
       for folder in $spools; do for path in "$folder"/*; do [ ! -f "$path" ] || [ "${path##*/}" = "$self" ] || table "${path##*/}"; done; done ;;
     crontab:/etc/crontab) if [ -r "$name" ]; then section table "$name" "root:$name"; content <"$name"; elif [ -e "$name" ]; then problem "$name cannot be read"; fi ;;
-    crontab:*) getent passwd -- "$name" >/dev/null; [ $? != 2 ] || missing "the user $name"; table "$name" ;;
+    crontab:*) getent passwd -- "$name" >/dev/null; [ $? != 2 ] || missing user "$name"; table "$name" ;;
     sudo)
       for file in /etc/sudoers.d/*; do
         case $file in *[[:cntrl:]]*) continue ;; esac
