@@ -63,7 +63,20 @@ public final class Signals {
     }
   }
 
-  /** Restores the default action, which ends the process. */
+  /** Returns the number that a signal has on this system. */
+  public static int number(String name) {
+    try {
+      Class<?> signal = Class.forName("sun.misc.Signal");
+      return (int)
+          signal
+              .getMethod("getNumber")
+              .invoke(signal.getConstructor(String.class).newInstance(name));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Restores the default action. */
   public void restore() {
     try {
       set(restore);

@@ -29,15 +29,22 @@ final class CallerTerminal {
   private static final int STANDARD_ERROR = 2;
 
   private final Map<String, MethodHandle> functions = new ConcurrentHashMap<>();
-  private boolean hasJoined;
+  private final Runnable beforeStop;
+  private volatile boolean hasJoined;
+
+  /**
+   * @param beforeStop runs before this process stops with the launcher's job, as after Ctrl-Z
+   */
+  CallerTerminal(Runnable beforeStop) {
+    this.beforeStop = beforeStop;
+  }
 
   /** Returns false if the programs of this process cannot have the launcher's terminal. */
   boolean join(long launcher, WarmRequest request) {
     if (!request.hasTerminal()) {
       return !hasOwn();
     }
-    // A stopped server would block the next command. Programs do not inherit a handler.
-    Signals.on(List.of("TSTP", "TTIN", "TTOU"), () -> {});
+    List.of("TSTP", "TTIN", "TTOU").forEach(this::stopAt);
     int group = call("getpgid", (int) launcher);
     // Of a group in another namespace, the id is 0.
     hasJoined = group > 0 && call("setpgid", 0, group) == 0;
@@ -46,6 +53,22 @@ final class CallerTerminal {
       redirectErrors(TERMINAL);
     }
     return hasJoined;
+  }
+
+  /** Programs do not inherit the handler. */
+  private void stopAt(String signal) {
+    Signals.on(
+        List.of(signal),
+        () -> {
+          if (hasJoined) {
+            beforeStop.run();
+            // Unlike SIGSTOP, the default action does nothing in a group that no shell would
+            // continue.
+            Signals.on(List.of(signal), () -> {}).restore();
+            call("raise", Signals.number(signal));
+            stopAt(signal);
+          }
+        });
   }
 
   /** Leaves the launcher's group, whose signals are no longer meant for this process. */

@@ -127,7 +127,7 @@ record WarmAddress(Path folder, Path file) {
   /** Creates the pipes of this process, and returns their stem. */
   Path createPipes() throws IOException {
     Files.createDirectories(file.resolveSibling(""), PRIVATE);
-    Path stem = folder.resolve(Long.toString(ProcessHandle.current().pid()));
+    Path stem = ownStem();
     removePipes(stem);
     Process mkfifo =
         new ProcessBuilder("mkfifo", "-m", "600", calls(stem).toString(), alive(stem).toString())
@@ -138,6 +138,15 @@ record WarmAddress(Path folder, Path file) {
       throw new IOException(problem.strip());
     }
     return stem;
+  }
+
+  private Path ownStem() {
+    return folder.resolve(Long.toString(ProcessHandle.current().pid()));
+  }
+
+  /** Removes what leads to this process. */
+  void withdraw() throws IOException {
+    remove(ownStem());
   }
 
   /** Replaces the file of an earlier server. */

@@ -64,7 +64,7 @@ public final class WarmServer implements Prompter {
   private final ToIntBiFunction<ProcessEnvironment, String[]> plumb;
   private final WarmSetting setting;
   private final KeptHosts hosts;
-  private final CallerTerminal terminal = new CallerTerminal();
+  private final CallerTerminal terminal = new CallerTerminal(this::retire);
   private final Semaphore free = new Semaphore(1);
   private final CountDownLatch ending = new CountDownLatch(1);
 
@@ -136,6 +136,16 @@ public final class WarmServer implements Prompter {
         address.remove(stem);
       }
       hosts.closeAll();
+    }
+  }
+
+  /** Hides this server from further commands, which would wait for it while it is stopped. */
+  private void retire() {
+    ending.countDown();
+    try {
+      WarmAddress.of(own).withdraw();
+    } catch (IOException _) {
+      // They wait until its job continues.
     }
   }
 

@@ -175,4 +175,33 @@ class WarmProjectTest {
     assertThat(shown + output(terminal))
         .containsSubsequence("check was warm.", "has no warm process", "It left no process");
   }
+
+  @Tag("long")
+  @Test
+  void stopsWithItsJobAndLeavesTheNextCommandFree() throws Exception {
+    Files.writeString(
+        folder.resolve("stop.yml"),
+        """
+        - hosts: all
+          tasks:
+            - command: touch %1$s/began
+            - wait_for: {path: %1$s/go, timeout: 200}
+            - command: touch %1$s/after
+        """
+            .formatted(folder));
+    String script =
+        """
+        plumb lint site.yml; started
+        server=$(basename "$(cat "$ADDRESS")")
+        { until [ -e began ]; do sleep 0.1; done; kill -TSTP -- -"$(cut -d' ' -f5 /proc/$server/stat)"; } &
+        "$plumb" apply stop.yml
+        for _ in $(seq 300); do grep -q '^State:.T' /proc/$server/status && break; sleep 0.1; done
+        grep ^State /proc/$server/status
+        plumb lint site.yml
+        touch go; fg '%?apply' >/dev/null; echo "status $?"; ls after
+        """;
+
+    assertThat(output(inTerminal(script)))
+        .containsSubsequence("(stopped)", "No problems found.", "status 0", "after");
+  }
 }
