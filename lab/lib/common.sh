@@ -41,8 +41,15 @@ else
   readonly lab_dir=$lab_root/labs/$lab_name lab_command="plumb lab --name $lab_name"
 fi
 readonly images_dir=$lab_dir/images
-readonly key_file=$lab_dir/key
-readonly known_hosts_file=$lab_dir/known_hosts
+
+shared_dir_in() { # HOME
+  echo "$1/.local/state/plumb/labs/$lab_name"
+}
+
+# A user who has made the lab with sudo has a copy of its login (caller.sh).
+login_dir=$lab_dir
+((EUID == 0)) || [[ ! -r $(shared_dir_in "${HOME-}")/key ]] || login_dir=$(shared_dir_in "$HOME")
+readonly login_dir key_file=$login_dir/key known_hosts_file=$login_dir/known_hosts
 readonly inventory_file=$lab_dir/inventory.yml
 # Survives no boot of this machine, and is common to all labs on it, whatever their root directories.
 readonly machine_dir=/run/plumb-lab
@@ -70,8 +77,8 @@ number='' subnet='' network='' gateway='' bridge='' tables_chain='' cgroup='' ma
 load_number() {
   if [[ $lab_name == "$default_name" ]]; then
     use_number 0
-  elif [[ -r $lab_dir/number ]]; then
-    use_number "$(<"$lab_dir/number")"
+  elif [[ -r $login_dir/number ]]; then
+    use_number "$(<"$login_dir/number")"
   fi
 }
 load_number

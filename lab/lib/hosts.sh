@@ -196,7 +196,6 @@ need_host() {
 
 ssh_command() {
   local user=root host=${1-}
-  need_linux
   [[ -n $host ]] || fail $exit_usage "usage: ${0##*/} ssh [USER@]HOST [COMMAND...]"
   shift
   if [[ $host == *@* ]]; then
@@ -204,9 +203,11 @@ ssh_command() {
     host=${host##*@}
   fi
   need_host "$host"
-  need_root ssh
-  [[ $(host_state "$host") == running ]] ||
-    fail $exit_unreachable "$host is $(host_state "$host"); start it with: $lab_command up"
+  if [[ $login_dir == "$lab_dir" ]]; then
+    need_root
+    [[ $(host_state "$host") == running ]] ||
+      fail $exit_unreachable "$host is $(host_state "$host"); start it with: $lab_command up"
+  fi
   ssh_to "$user" "$host" "$@"
 }
 

@@ -18,21 +18,13 @@ package_of() {
   esac
 }
 
-need_linux() {
-  [[ $(uname -s) == Linux ]] ||
-    fail $exit_usage "the lab needs Linux: its hosts are systemd-nspawn containers; this is $(uname -s)." \
-      "On another system run it in a Linux virtual machine."
+# To make hosts.
+need_privileges() {
+  "$here/requirements" "${typed[@]}" || exit
 }
 
 need_root() {
-  ((EUID == 0)) ||
-    fail $exit_usage "'$lab_command $1' needs root: it works with mounts, network links and firewall rules. Try: sudo $lab_command $1"
-}
-
-need_real_disk() {
-  [[ $(stat --file-system --format=%T "$lab_root") != overlayfs ]] ||
-    fail $exit_usage "$lab_root is on an overlay file system, as in a container, and the hosts' disks are overlays themselves." \
-      "Set PLUMB_LAB_DIR to a directory on a real disk."
+  ((EUID == 0)) || need_privileges
 }
 
 missing_packages() {

@@ -33,14 +33,12 @@ twins() { # --base REVISION --release RELEASE --vars FILE --subject DIGEST [--re
   twin_command=("${@:2}")
   # Standard output is for plumb's reports.
   exec 6>&1 >&2
-  need_linux
-  need_root twins
+  need_privileges
   commit=$(own_git rev-parse --verify --quiet --end-of-options "$revision^{commit}") ||
     fail "$exit_usage" "git knows no commit '$revision' here. --base needs a repository, and a shallow clone must fetch that commit."
   need_tools
   take_lock
   umask 022
-  need_real_disk
   trap end_twins EXIT
   trap 'exit 130' INT TERM HUP
   remove_hosts

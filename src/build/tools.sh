@@ -6,6 +6,9 @@
 # shellcheck source=jdk.sh
 source src/build/jdk.sh
 
+# The launcher may have installed Maven there.
+PATH=$PATH:${XDG_DATA_HOME:-${HOME-}/.local/share}/plumb/jdk/bin
+
 missing=()
 need() { # COMMAND PACKAGE
   PATH=$PATH:/usr/sbin command -v "$1" >/dev/null || missing+=("$2")
@@ -28,8 +31,8 @@ need ansible-vault ansible-core
 if [[ $1 == all ]]; then
   for program in shellcheck mypy nats-server socat; do need $program $program; done
 fi
-# For the lab's tests, which run only as root on Linux.
-if ((EUID == 0)) && [[ $(uname -s) == Linux ]]; then
+# For the lab's tests, which are skipped where it cannot run.
+if lab/requirements 2>/dev/null; then
   need systemd-nspawn systemd-container
   need debootstrap debootstrap
   need ip iproute2

@@ -15,15 +15,25 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 /** Keeps the tests' lab up while tests need it. */
 final class LabExtension implements BeforeAllCallback, ExecutionCondition {
 
+  private static final Optional<String> OBSTACLE = obstacle();
+
+  private static Optional<String> obstacle() {
+    try {
+      Process asked = new ProcessBuilder("lab/requirements").redirectErrorStream(true).start();
+      String first = asked.inputReader().readAllAsString().lines().findFirst().orElse("");
+      return Optional.of(first.replaceFirst("^lab: (.*?)[:,.](?: .*)?$", "$1"))
+          .filter(_ -> asked.onExit().join().exitValue() != 0);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    boolean possible =
-        System.getProperty("os.name").equals("Linux")
-            && System.getProperty("user.name").equals("root");
-    if (possible) {
-      return ConditionEvaluationResult.enabled("root on Linux");
+    if (OBSTACLE.isEmpty()) {
+      return ConditionEvaluationResult.enabled("the lab can run here");
     }
-    String why = "LEFT OUT: " + context.getDisplayName() + " needs root on Linux to make the lab";
+    String why = "LEFT OUT: " + context.getDisplayName() + ", because " + OBSTACLE.get();
     System.err.println(why);
     return ConditionEvaluationResult.disabled(why);
   }
