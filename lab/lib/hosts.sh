@@ -250,10 +250,15 @@ remove_hosts() {
 
 # All processes in the control groups of the lab, or of one HOST, are the lab's. Most are ending already, and this only waits.
 end_processes() {
-  local patience=600 pids
+  local patience=600 pids pid groups
   while mapfile -t pids < <(cgroup_processes "$@") && ((${#pids[@]})); do
     ((patience-- > 0)) || fail $exit_failed "these processes of the lab do not end: ${pids[*]}"
-    kill -KILL "${pids[@]}" 2>/dev/null || true
+    for pid in "${pids[@]}"; do
+      # The list takes a while on a busy machine, and the id of an ended process may be a stranger's by now.
+      groups=''
+      { read -r -d '' groups <"/proc/$pid/cgroup"; } 2>/dev/null || true
+      [[ $groups != *"/$cgroup/"* ]] || kill -KILL "$pid" 2>/dev/null || true
+    done
     sleep 0.05
   done
 }
