@@ -107,6 +107,12 @@ class Workplace:
         self.runs.append(Run(label, status, output, unsettled, report, events.read_text() if events.exists() else ""))
         return self.runs[-1]
 
+    def adopt(self, label: str, *things: str) -> Run:
+        """That command writes no reports."""
+        label = f"{self.top.name}-{label}"
+        status, output = self._run(label, [str(self.program), "adopt", self.project.playbook, "--limit", self.host.name, *things], self.top)
+        return Run(label, status, output, set(), {})
+
     def ansible(self, label: str, host: Host, *options: str) -> Run:
         label = f"{self.top.name}-{label}"
         host.forget_logins()
