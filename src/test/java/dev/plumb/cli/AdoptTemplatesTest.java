@@ -40,6 +40,7 @@ class AdoptTemplatesTest extends TeamFixture {
         site:
           root: /srv
         block: "x 1\\ny 2"
+        logins: [{name: ann, password: hunter2-of-ann}]
         """);
   }
 
@@ -156,6 +157,66 @@ class AdoptTemplatesTest extends TeamFixture {
             "{% raw %}\na\nb\n{% endraw %}\n",
             "\na\n{% endraw %}{{ 1 }}{% raw %}\nb\n", "!No edit of literal text"),
         new Case("a\nb\n", "a\r\nb\r\n", "!other line endings"));
+  }
+
+  @Test
+  void leavesNoVariableWithoutEffect() throws IOException {
+    String below = "port {{ port }}\na\nb\n";
+    adopt(
+        ".j2",
+        new Case(below, "#port 80\na\nb\nPort=81\n", PORT),
+        new Case(below, "a\nb\n  port\t81\n", PORT),
+        new Case(below, "a\nb\nports 81\n", "a\nb\nports 81\n"),
+        new Case(below, "port 80;\na\nb\nport=1\n", "port {{ port }};\na\nb\nport=1\n"),
+        new Case(
+            "{% for n in one %}\nallow {{ n }};\n{% endfor %}\n",
+            "# allow shop;\n", "!one is set at"),
+        new Case("{% if not tls %}\nplain\n{% endif %}\n", "//plain\n", TLS),
+        new Case(
+            "{% if not tls %}\na\nb\n{% endif %}\n",
+            "#a\nb\n", "{% if not tls %}\n#a\nb\n{% endif %}\n"),
+        new Case(
+            "{\n  \"a\": {{ port }}\n}\n",
+            "{\n  \"a\": 80,\n  \"b\": 1\n}\n",
+            "{\n  \"a\": {{ port }},\n  \"b\": 1\n}\n"),
+        new Case("ports {{ port }}\n", "ports 80,81\n", PORT));
+  }
+
+  @Test
+  void writesNoLineThatIsLikeOneWithASecret() throws IOException {
+    String refused = "!may be a secret";
+    adopt(
+        ".j2",
+        new Case(
+            "{% for l in logins %}\nlogin {{ l.name }} {{ l.password }}\n{% endfor %}\n",
+            "login ann hunter2-of-ann\nlogin bob new-secret-text\n", refused),
+        new Case(
+            "{% for l in logins %}\n\"{{ l.name }}\" \"{{ l.password }}\"\n{% endfor %}\n",
+            "\"ann\" \"hunter2-of-ann\"\n\"bob\" \"new-secret-text\"\n", refused),
+        new Case(
+            "auth {{ db_password }}\n", "auth hunter2hunter2\nauth new-secret-text\n", refused),
+        new Case("x {{ db_password }}\na\nb\n", "a\nb\ny new-secret-text\n", refused),
+        new Case("x {{ db_password }}\na\nb\n", "a\nb\n", "a\nb\n"),
+        new Case(
+            "auth {{ db_password }}\n",
+            "auth hunter2hunter2\nsize 5\n",
+            "auth {{ db_password }}\nsize 5\n"));
+  }
+
+  @Test
+  void rendersNoTextOfTheHostWithOtherDelimiters() throws IOException {
+    String delimiters = "variable_start_string%1$s'[%%', variable_end_string%1$s'%%]'";
+    String header = "#jinja2: " + delimiters.formatted(": ") + "\n";
+    String code = "p\n[% lookup('pipe', 'touch " + top + "/ran') %]\nq\n";
+    at.write("templates/part.j2", "p\nq\n");
+    adopt(
+        ".j2",
+        new Case(header + "{% include 'part.j2' %}\n", code, "!Edit templates/0.j2"),
+        new Case(
+            "{{ lookup('template', 'part.j2', " + delimiters.formatted("=") + ") }}",
+            code,
+            "!templates/1.j2"));
+    assertThat(top.resolve("ran")).doesNotExist();
   }
 
   @Test

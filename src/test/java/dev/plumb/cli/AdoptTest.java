@@ -2,6 +2,8 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,6 +137,82 @@ class AdoptTest extends TeamFixture {
     plumb(0, "check site.yml");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"one", "two"})
+  void copiesNoTextOfTheHostIntoATemplate(String renderer) throws IOException {
+    at.write("hosts", "[web]\none\ntwo\n");
+    declare(
+        COPY,
+        "{template: {src: files/conf, dest: ~other}, when: inventory_hostname == '%s'}"
+            .formatted(renderer));
+    plumb(0, "apply site.yml -l one --ansible");
+    Files.writeString(top.resolve("h/conf"), onHost("{{ lookup('pipe', 'touch ~ran') }}\n"));
+
+    assertThat(plumb(6, ADOPT + " --ansible")).contains("would become code. Edit files/conf.");
+    assertThat(top.resolve("h/ran")).doesNotExist();
+    assertNothingWritten();
+  }
+
+  @Test
+  void copiesNoTextOfTheHostIntoVariables() {
+    at.write("files/early.yml", "a: 1\n");
+    at.write("files/late.yml", "b: 1\n");
+    at.write(
+        "site.yml",
+        onHost(
+            """
+            - hosts: all
+              vars_files: [files/early.yml]
+              tasks:
+                - include_vars: files/late.yml
+                - {copy: {src: "{{ item }}", dest: ~}, loop: [early.yml, late.yml, site.yml]}
+            """));
+    commit();
+    plumb(0, "apply site.yml --ansible");
+    sh("cd ~; echo '# more' | tee -a early.yml late.yml >>site.yml");
+
+    assertThat(plumb(6, ADOPT + " --ansible")).contains("Adopted 0 of 3");
+    assertNothingWritten();
+  }
+
+  @Test
+  void takesNoHandlerForDrift() {
+    at.write(
+        "site.yml",
+        play("all", "{copy: {src: conf, dest: ~conf}, notify: mark}")
+            + onHost("  handlers: [{name: mark, file: {path: ~mark, state: touch}}]\n"));
+    commit();
+    plumb(0, "apply site.yml");
+    sh("echo b >~conf");
+
+    assertThat(plumb(0, ADOPT)).contains("Adopted 1 of 1");
+  }
+
+  @Test
+  void namesTheTasksThatACheckCannotCompare() {
+    apply(
+        "{command: echo, register: ran}",
+        "{name: late, copy: {content: '${ran.rc}', dest: ~conf}}");
+    sh("echo b >~conf");
+
+    assertThat(plumb(0, ADOPT))
+        .contains(
+            "A check cannot compare \"late\" at site.yml:4, so an apply may overwrite a hot fix there.");
+    assertThat(plumb(6, ADOPT + " ~conf"))
+        .contains("a task that this check has not run, such as site.yml:4.");
+  }
+
+  @Test
+  void namesTheNewFilesThatGitIgnores() {
+    at.write(".gitignore", "*.local\n");
+    apply(COPY);
+    sh("echo b | tee ~jail.local >~jail.conf");
+
+    assertThat(plumb(0, ADOPT + " ~jail.local ~jail.conf"))
+        .containsPattern("git ignores files/adopted-one\\S+jail.local\\. ")
+        .containsOnlyOnce("git ignores");
+  }
+
   @Test
   void namesTheOtherHostsThatAnEditWouldChange() {
     at.write("hosts", "[web]\none\ntwo\nskipped\nplain\n[db]\nthree\n[mail]\nfour\n[idle]\nfive\n");
@@ -212,6 +290,30 @@ class AdoptTest extends TeamFixture {
 
     assertThat(plumb(6, ADOPT)).contains("The project has changed since the last apply");
     assertNothingWritten();
+  }
+
+  @Test
+  void takesTheRestOfAFileByNameOnceItsVariableIsSet() {
+    at.write("group_vars/all.yml", "port: 80\n");
+    at.write("t.ftl", "port ${port}\n");
+    apply("{template: {src: t.ftl, dest: ~conf}}");
+    sh("printf 'port 81\\nmore\\n' >~conf");
+    assertThat(plumb(6, ADOPT)).contains("port is set at group_vars/all.yml:1.");
+    at.write("group_vars/all.yml", "port: 81\n");
+    at.write("t.ftl", "port ${port}\nof a colleague\n");
+    commit();
+    assertThat(plumb(6, ADOPT + " ~conf"))
+        .contains("would revert that")
+        .doesNotContain("name the file");
+    at.write("t.ftl", "port ${port}\n");
+    commit();
+
+    assertThat(plumb(6, ADOPT)).contains("name the file");
+    plumb(6, ADOPT + " ~*");
+    plumb(0, ADOPT + " ~conf");
+
+    assertThat(at.file("t.ftl")).hasContent("port ${port}\nmore\n");
+    plumb(0, "check site.yml");
   }
 
   @Test

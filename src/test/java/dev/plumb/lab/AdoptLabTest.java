@@ -69,6 +69,9 @@ class AdoptLabTest {
 
     assertThat(plumb(6, "adopt", option, "-l", "node1", own("kept@laptop")))
         .contains(own("It needs the account kept, which is undeclared too."));
+    assertThat(plumb(2, "adopt", option, "-l", "node1", "-C", own("user kept")))
+        .containsPattern(own("A new host lacks .*kept in docker"))
+        .containsPattern(own("A new host lacks .*kept@laptop"));
     assertThat(plumb(0, "adopt", option, "-l", "node1", "*kept*"))
         .contains("would also run on node2.", "Passwords are not adopted", "Adopted 10 of 10")
         .doesNotContain("abcdefghij");

@@ -102,7 +102,9 @@ public final class Adoption {
     }
     CheckedHost host =
         new CheckedHost(check, check.host(found.host()).orElseThrow(), List.copyOf(calls));
-    SourceUsers users = new SourceUsers(host);
+    SourceUsers users =
+        new SourceUsers(
+            host, () -> searched(check, new OtherHosts(request.host(), Map.of(), List.of())).code);
     Selection selection = new Selection(request.things());
     try {
       report.verdicts.addAll(new DriftedTasks(users, tree, secrets, selection).adopt(report.notes));
@@ -138,6 +140,13 @@ public final class Adoption {
                 .map(call -> call.call().instance())
                 .distinct()
                 .toList());
+    searched(check, hosts);
+    report.changedHosts.addAll(hosts.certain);
+    report.possibleHosts.addAll(hosts.possible);
+  }
+
+  /** Searches all playbooks of the project. */
+  private OtherHosts searched(EngineRun check, OtherHosts hosts) {
     hosts.search(check);
     for (OtherPlaybook other : others.get()) {
       try {
@@ -156,8 +165,7 @@ public final class Adoption {
                 .formatted(other.name(), e.diagnostics().getFirst().summary()));
       }
     }
-    report.changedHosts.addAll(hosts.certain);
-    report.possibleHosts.addAll(hosts.possible);
+    return hosts;
   }
 
   /**
@@ -170,14 +178,18 @@ public final class Adoption {
     if (undeclared == null || run == null) {
       return Optional.empty();
     }
-    check.results().stream()
-        .filter(result -> result.status() == Status.UNKNOWN && result.differences().isEmpty())
-        .filter(result -> result.module().matches("(.*\\.)?(copy|template)"))
-        .forEach(
-            result ->
-                report.notes.add(
-                    "A check cannot compare \"%s\" at %s."
-                        .formatted(result.label(), tree.shown(result.place()))));
+    List<TaskResult> uncompared =
+        check.results().stream()
+            .filter(result -> result.status() == Status.UNKNOWN && result.differences().isEmpty())
+            .filter(result -> result.module().matches("(.*\\.)?(copy|template)"))
+            .toList();
+    for (TaskResult result : uncompared) {
+      report.notes.add(
+          "A check cannot compare \"%s\" at %s, so an apply may overwrite a hot fix there."
+              .formatted(result.label(), tree.shown(result.place())));
+    }
+    undeclared.refuseUncompared(
+        uncompared.stream().map(result -> tree.shown(result.place())).distinct().toList());
     if (!undeclared.tasks.isEmpty()) {
       addPlaybook(run, undeclared, trial);
     }
@@ -209,7 +221,7 @@ public final class Adoption {
     Value pattern = isPlain ? play.hosts() : Value.text(request.host().value());
     playbook(new NewPlaybook.Form(file, pattern, isAnsible(), false), play, things)
         .files
-        .forEach(tree::create);
+        .forEach(this::create);
     things
         .tasks
         .keySet()
@@ -223,6 +235,21 @@ public final class Adoption {
         .anyMatch(task -> task.order() == NewTask.Order.ACCOUNT)) {
       report.notes.add(
           "Passwords are not adopted: the accounts keep theirs, and have none on a new host.");
+    }
+    List<String> left = things.leftOfAccounts();
+    if (!left.isEmpty()) {
+      report.notes.add(
+          "A new host lacks what else these accounts have, unless you adopt it too: %s."
+              .formatted(String.join(", ", left)));
+    }
+  }
+
+  private void create(Path file, Bytes content) {
+    tree.create(file, content);
+    if (tree.isIgnored(file)) {
+      report.notes.add(
+          "git ignores %s. A clone needs it: add it with \"git add -f\"."
+              .formatted(tree.shown(file)));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.tool.adopt;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.internal.PlacesContents.Placed;
 import dev.plumb.project.playbook.Task;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Edits the sources of a file that differs on the host, once the edit is proved. */
 final class DriftedFile {
@@ -68,6 +70,11 @@ final class DriftedFile {
       return sources;
     }
     refuseUnsuitable(sources.getFirst());
+    if (copied.isPresent() && users.isCode(copied.get())) {
+      throw new NotAdoptableException(
+          "The project also reads its source as a template, variables or tasks, where the host's text would become code. Edit %s."
+              .formatted(tree.shown(copied.get())));
+    }
     HostFile found = HostFile.read(host.host().session(), call.call().runAs(), file.path().value());
     if (!change.before().equals(Change.UNKNOWN) && !hasFound(change, found.bytes().sha256())) {
       throw new NotAdoptableException("It has changed since the check. Try again.");
@@ -177,6 +184,14 @@ final class DriftedFile {
         each ->
             !each.path.equals(main)
                 && each.path.toString().matches("(?s).*\\.(ya?ml|json|ini|csv)"));
+    // Only for the template of the task itself is it known which delimiters hold.
+    if (Stream.concat(Stream.of(task.args().toString()), now.read().values().stream())
+        .anyMatch(TemplateSyntax::mayChangeOpeners)) {
+      if (!task.has(ModuleTrait.RENDERS_TEMPLATE)) {
+        throw notLiteral(name);
+      }
+      files.removeIf(each -> !each.path.equals(main));
+    }
     Function<Map<TemplateText, String>, Optional<String>> render =
         texts -> {
           Map<Path, String> drafts = new HashMap<>(earlier);
@@ -189,15 +204,22 @@ final class DriftedFile {
             // A filter may get what it includes.
             .or(() -> SourceMap.of(files.subList(0, 1), plain.apply(rendered), render))
             .filter(_ -> files.stream().allMatch(each -> each.syntax.covers(each.text)))
-            .orElseThrow(
-                () ->
-                    new NotAdoptableException(
-                        "plumb cannot tell which of its text is literal. Edit " + name + "."));
+            .orElseThrow(() -> notLiteral(name));
     Map<Path, Bytes> edits = new LinkedHashMap<>();
-    new TemplatePatch(map, files.getFirst(), render, new VariablePlaces(host, call, tree))
+    new TemplatePatch(
+            map,
+            files.getFirst(),
+            render,
+            new VariablePlaces(host, call, tree),
+            secrets.redaction()::hasSecret)
         .toward(plain.apply(found.text()))
         .forEach((each, text) -> edits.put(each.path, encoded(each, text)));
     return edits;
+  }
+
+  private static NotAdoptableException notLiteral(String template) {
+    return new NotAdoptableException(
+        "plumb cannot tell which of its text is literal. Edit " + template + ".");
   }
 
   private Bytes encoded(TemplateText template, String text) {

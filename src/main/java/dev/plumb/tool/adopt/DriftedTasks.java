@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +39,10 @@ record DriftedTasks(SourceUsers users, WorkingTree tree, Secrets secrets, Select
   private Optional<Verdict> decide(
       Call call, Change change, TaskResult.PropertyChange shown, List<String> notes) {
     TaskResult result = call.ended().result();
+    // A restart only follows from the drift that notifies it.
+    if (call.call().instance().isHandler() && change.file().isEmpty()) {
+      return Optional.empty();
+    }
     String path = call.call().noLog() ? "" : pathOf(call, change);
     String thing =
         change.file().isPresent() && !path.isEmpty()
@@ -69,12 +74,19 @@ record DriftedTasks(SourceUsers users, WorkingTree tree, Secrets secrets, Select
       }
       return Optional.empty();
     }
-    if (origin != Origin.DRIFT && !isInDoubt) {
+    // Only the user knows whether a changed variable follows the host, as a refusal advises.
+    boolean hasSameTemplates =
+        origin == Origin.BOTH && isWholeFile && hasSameTemplates(call, shown);
+    if (origin != Origin.DRIFT && !isInDoubt && !(hasSameTemplates && selection.has(path))) {
       return Optional.of(
           Verdict.refused(
               thing,
-              "The project has changed since the last apply, and the host's state would revert that. See the task at %s."
-                  .formatted(tree.shown(result.place()))));
+              "The project has changed since the last apply, and the host's state would revert that. See the task at %s.%s"
+                  .formatted(
+                      tree.shown(result.place()),
+                      hasSameTemplates
+                          ? "\nIf you have only set a variable to the host's value, name the file."
+                          : "")));
     }
     try {
       List<Path> sources =
@@ -89,6 +101,14 @@ record DriftedTasks(SourceUsers users, WorkingTree tree, Secrets secrets, Select
     } catch (NotAdoptableException e) {
       return Optional.of(Verdict.refused(thing, e.why()));
     }
+  }
+
+  /** Returns whether a call renders templates that are as in the commit of the last apply. */
+  private boolean hasSameTemplates(Call call, TaskResult.PropertyChange shown) {
+    Set<Path> templates = users.original(call).read().keySet();
+    return !templates.isEmpty()
+        && CheckedHost.placed(call.call().spec()).stream().allMatch(each -> each.source().isEmpty())
+        && shown.lastApplied().filter(last -> tree.areAsIn(last.commit(), templates)).isPresent();
   }
 
   /** Returns the file of a change, or else the first path that its task changes. */

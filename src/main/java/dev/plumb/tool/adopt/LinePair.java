@@ -2,9 +2,11 @@ package dev.plumb.tool.adopt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -17,6 +19,8 @@ import java.util.stream.Collectors;
 record LinePair(String line, List<LinePair.Span> values) {
 
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_]+");
+
+  private static final Pattern COMMENT = Pattern.compile("\\s*+(?:[#;]++|//|-- )");
 
   /** These end a value. Another character beside it may be a part of a new value. */
   private static final String DELIMITERS = " \t\n;\"'=#()";
@@ -51,12 +55,14 @@ record LinePair(String line, List<LinePair.Span> values) {
 
   /** Returns whether some literal parts with any values between them give a line. */
   static boolean fits(List<String> literals, String other) {
+    return !words(String.join(" ", literals)).isEmpty() && hasForm(literals, other);
+  }
+
+  /** As {@link #fits}, but also for literal parts without a word, which many lines have. */
+  static boolean hasForm(List<String> literals, String other) {
     String text = other.strip();
     String first = literals.getFirst().stripLeading();
     String last = literals.getLast().stripTrailing();
-    if (words(String.join(" ", literals)).isEmpty()) {
-      return false;
-    }
     if (literals.size() == 1) {
       return text.equals(first.strip());
     }
@@ -66,6 +72,24 @@ record LinePair(String line, List<LinePair.Span> values) {
       at = found < 0 ? -1 : found + part.length();
     }
     return at >= 0 && text.substring(at).endsWith(last);
+  }
+
+  /** Returns whether a line gives a value to the same name, in any case and with any separator. */
+  boolean isSetAgainBy(String other) {
+    List<String> name = words(literals().getFirst().toLowerCase(Locale.ROOT));
+    List<String> others = words(other.toLowerCase(Locale.ROOT));
+    return !name.isEmpty()
+        && !COMMENT.matcher(other).lookingAt()
+        && others.size() > name.size()
+        && others.subList(0, name.size()).equals(name);
+  }
+
+  /** Returns whether a line is this one as a comment. */
+  boolean isCommentedOutIn(String other) {
+    Matcher comment = COMMENT.matcher(other);
+    return !COMMENT.matcher(line).lookingAt()
+        && comment.lookingAt()
+        && other.substring(comment.end()).strip().startsWith(line.strip());
   }
 
   /** Returns whether a line is probably an edit of this one, whatever its values are. */
@@ -191,8 +215,11 @@ record LinePair(String line, List<LinePair.Span> values) {
   private boolean standsAlone(Span span, String other, int at) {
     int end = at + span.to() - span.from();
     char next = charAt(other.substring(end).stripLeading(), 0);
+    // In JSON, the last entry gets a comma if another one follows.
+    boolean endsEntry = other.substring(end).strip().equals(",");
     return isBoundary(charAt(line, span.from() - 1), charAt(other, at - 1))
-        && isBoundary(charAt(line, span.to()), charAt(other, end))
+        && (isBoundary(charAt(line, span.to()), charAt(other, end))
+            || (endsEntry && line.substring(span.to()).isBlank()))
         && (!span.isList()
             || "\n#;".indexOf(next) >= 0
             || next == charAt(line.substring(span.to()).stripLeading(), 0));

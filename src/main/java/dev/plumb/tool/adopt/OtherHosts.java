@@ -15,6 +15,7 @@ import dev.plumb.value.HostName;
 import dev.plumb.value.UnknownValueException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,9 @@ final class OtherHosts {
 
   /** Those for which only their facts or the results of their tasks would show it. */
   final Set<HostName> possible = new TreeSet<>();
+
+  /** The files of the plays and their variables, and the templates of the other hosts. */
+  final Set<Path> code = new HashSet<>();
 
   private final HostName own;
   private final Map<Path, Bytes> edits;
@@ -56,6 +60,8 @@ final class OtherHosts {
   /** Adds the hosts of the plays of a run. */
   void search(EngineRun run) {
     for (Play play : run.playbooks().stream().flatMap(each -> each.plays().stream()).toList()) {
+      code.add(WorkingTree.locate(play.place()));
+      play.vars().map().values().forEach(value -> code.add(WorkingTree.locate(value.place())));
       List<TaskInstance> tasks =
           Stream.concat(
                   TaskInstance.of(play, play.tasks()).stream().filter(each -> mayUse(each.task())),
@@ -98,7 +104,7 @@ final class OtherHosts {
   /** Playbooks reach one file by different relative paths. */
   private static List<Object> placeOf(Task task) {
     Place place = task.location().place();
-    return List.of(WorkingTree.locate(place.source().name()), place.line(), place.column());
+    return List.of(WorkingTree.locate(place), place.line(), place.column());
   }
 
   private static boolean mayInclude(Task task, TaskInstance user) {
@@ -118,6 +124,7 @@ final class OtherHosts {
   private void compare(EngineRun run, TaskInstance task, HostName host) {
     Map<Path, String> read = new HashMap<>();
     List<PreparedTask.Item> before = prepare(run, task, host, Map.of(), read);
+    code.addAll(read.keySet());
     boolean readsEdit = read.keySet().stream().map(WorkingTree::real).anyMatch(edits::containsKey);
     List<PreparedTask.Item> after = readsEdit ? prepare(run, task, host, drafts, read) : before;
     boolean isReached = task.includes().allMatch(each -> each.task().inherited().when().isEmpty());

@@ -5,11 +5,11 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.module.PathUse;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
+import dev.plumb.restore.PathThings;
 import dev.plumb.state.Probe;
 import dev.plumb.tool.adopt.NewTask.Order;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,11 +50,7 @@ record PathTasks(CheckedHost host, RunAs as, Secrets secrets) {
       case FileEntry.Directory(FileAttributes found) ->
           tasks.add(withPermissions(directory(path), found));
       case FileEntry.Link link -> {
-        tasks.addAll(
-            target(
-                RemotePath.of(
-                    Path.of(parent.value()).resolve(link.target()).normalize().toString()),
-                parent));
+        tasks.addAll(target(RemotePath.of(PathThings.target(path.value(), link.target())), parent));
         tasks.add(
             NewTask.of(Order.LINK, "Link " + path, "file")
                 .with("path", path.value())

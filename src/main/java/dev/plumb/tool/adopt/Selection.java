@@ -30,6 +30,11 @@ final class Selection {
     return !matching.isEmpty();
   }
 
+  /** Returns whether the user has given a name itself, not a pattern or a directory. */
+  boolean has(String name) {
+    return patterns.contains(name);
+  }
+
   private static boolean matches(String pattern, String name) {
     return !name.isEmpty()
         && (name.equals(pattern)

@@ -9,11 +9,15 @@ import dev.plumb.value.Content;
 import dev.plumb.value.Sha256;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the calls of the host that use some files of the project, and what edits do to them. */
 final class SourceUsers {
@@ -24,8 +28,28 @@ final class SourceUsers {
   /** The contents that the edits must keep giving, by the changes that have found them. */
   private final IdentityHashMap<Change, Sha256> adopted = new IdentityHashMap<>();
 
-  SourceUsers(CheckedHost host) {
+  private final Supplier<Set<Path>> codeOfOthers;
+  private @Nullable Set<Path> code;
+
+  /**
+   * @param codeOfOthers returns the files that plays, and the tasks of other hosts, evaluate
+   */
+  SourceUsers(CheckedHost host, Supplier<Set<Path>> codeOfOthers) {
     this.host = host;
+    this.codeOfOthers = codeOfOthers;
+  }
+
+  /** Returns whether the project evaluates a file, so that it must get no text without escapes. */
+  boolean isCode(Path file) {
+    if (code == null) {
+      Set<Path> named = new HashSet<>(codeOfOthers.get());
+      for (Call call : host.calls()) {
+        named.addAll(original(call).read().keySet());
+        call.variables().values().forEach(value -> named.add(WorkingTree.locate(value.place())));
+      }
+      code = named.stream().map(WorkingTree::real).collect(Collectors.toSet());
+    }
+    return code.contains(WorkingTree.real(file));
   }
 
   CheckedHost host() {

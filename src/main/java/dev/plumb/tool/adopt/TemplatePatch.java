@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -44,6 +45,7 @@ final class TemplatePatch {
   private final TemplateText main;
   private final Function<Map<TemplateText, String>, Optional<String>> render;
   private final Places places;
+  private final Predicate<String> hasSecret;
   private final List<String> lines;
 
   /** The offset of each line in the result, and its length. */
@@ -52,6 +54,8 @@ final class TemplatePatch {
   private final List<TemplateEdit> edits = new ArrayList<>();
   private final List<List<Insertion>> insertions = new ArrayList<>();
   private final Set<Block> renderedBlocks;
+
+  /** The characters of the lines that the host has removed, or has made comments. */
   private final BitSet deleted = new BitSet();
 
   /** The lines with values that the host has edited or removed, and its lines without any. */
@@ -66,11 +70,13 @@ final class TemplatePatch {
       SourceMap map,
       TemplateText main,
       Function<Map<TemplateText, String>, Optional<String>> render,
-      Places places) {
+      Places places,
+      Predicate<String> hasSecret) {
     this.map = map;
     this.main = main;
     this.render = render;
     this.places = places;
+    this.hasSecret = hasSecret;
     this.lines = LinePair.lines(map.result);
     this.renderedBlocks =
         IntStream.range(0, map.result.length())
@@ -99,11 +105,16 @@ final class TemplatePatch {
     }
     for (int line : withValues) {
       // The line was moved, or its former text has become a comment.
-      List<String> literals = pair(line).literals();
-      if (constants.stream().anyMatch(other -> LinePair.fits(literals, other))) {
+      LinePair pair = pair(line);
+      List<String> literals = pair.literals();
+      boolean isGone = deleted.get(starts[line]);
+      if (constants.stream()
+          .anyMatch(
+              other -> LinePair.fits(literals, other) || (isGone && pair.isSetAgainBy(other)))) {
         throw changedValue(line, 0);
       }
     }
+    refuseNewSecret();
     refuseEmptiedBlocks();
     placeInsertions();
     return TemplateEdit.apply(edits)
@@ -205,6 +216,9 @@ final class TemplatePatch {
       constants.add(other);
     } else {
       withValues.add(line);
+    }
+    if (pair.isCommentedOutIn(other)) {
+      deleted.set(starts[line], starts[line + 1]);
     }
     // An opener must be escaped as a whole.
     boolean wholeWords = main.syntax.openers().stream().anyMatch(other::contains);
@@ -421,6 +435,36 @@ final class TemplatePatch {
     }
   }
 
+  /** Refuses a new line that replaces one with a known secret, or that has the form of one. */
+  private void refuseNewSecret() {
+    for (int line = 0; line < lines.size() && !constants.isEmpty(); line++) {
+      if (!hasSecret.test(lines.get(line))) {
+        continue;
+      }
+      List<String> literals = pair(line).literals();
+      List<Piece> values =
+          IntStream.range(starts[line], starts[line + 1])
+              .mapToObj(map::owner)
+              .flatMap(Optional::stream)
+              .filter(Piece::isValue)
+              .distinct()
+              .toList();
+      boolean isItem = values.stream().flatMap(Piece::blocks).anyMatch(block -> block.isLoop);
+      Predicate<String> isAlike =
+          other -> isItem ? LinePair.hasForm(literals, other) : LinePair.fits(literals, other);
+      if (!values.isEmpty()
+          && (deleted.get(starts[line]) || constants.stream().anyMatch(isAlike))) {
+        Piece first = values.getFirst();
+        throw new NotAdoptableException(
+            "A new line has what may be a secret, like the one at %s.%s"
+                .formatted(
+                    places.of(first.file(), first.start()),
+                    places.variables(
+                        values.stream().map(Piece::code).collect(Collectors.joining(" ")), first)));
+      }
+    }
+  }
+
   /** Refuses to delete all that a loop or a condition renders. */
   private void refuseEmptiedBlocks() {
     Set<Piece> kept = new HashSet<>();
@@ -435,7 +479,7 @@ final class TemplatePatch {
       if (piece.block() != null
           && !remaining.contains(piece.block())
           && !Character.isWhitespace(map.result.charAt(at))) {
-        throw otherBlock(piece, "The host lacks all lines of a block");
+        throw otherBlock(piece, "The host has removed or commented out all lines of a block");
       }
     }
   }

@@ -55,6 +55,11 @@ record TemplateSyntax(boolean isJinja, Map<String, String> options) {
     return new TemplateSyntax(true, all);
   }
 
+  /** Returns whether a template or an argument may choose what begins code. */
+  static boolean mayChangeOpeners(String text) {
+    return Stream.of("_start_string", "line_statement_prefix").anyMatch(text::contains);
+  }
+
   /** Returns whether nothing but the {@link #openers} begins code in a template. */
   boolean covers(String template) {
     return isJinja

@@ -33,6 +33,9 @@ final class UndeclaredTasks {
 
   final List<Verdict> refusals = new ArrayList<>();
 
+  /** The named paths that a task may declare. Which one is known only after the check. */
+  private final List<String> doubtful = new ArrayList<>();
+
   private final CheckedHost host;
   private final UndeclaredThings found;
   private final WorkingTree tree;
@@ -119,7 +122,9 @@ final class UndeclaredTasks {
         throw new NotAdoptableException(
             "Its task would have a secret. Declare it yourself, with a variable.");
       }
-      tasks.put(name, made);
+      if (!made.isEmpty()) {
+        tasks.put(name, made);
+      }
     } catch (NotAdoptableException e) {
       refusals.add(Verdict.refused(name, e.why()));
     }
@@ -170,7 +175,7 @@ final class UndeclaredTasks {
                     use.access() == PathUse.Access.REMOVES && use.path().contains(thing.file())));
   }
 
-  /** Returns the tasks for a file outside of the places. */
+  /** Returns the tasks for a file outside of the places; none if it is {@link #doubtful}. */
   private List<NewTask> tasksOf(String name) {
     RemotePath path;
     try {
@@ -198,8 +203,8 @@ final class UndeclaredTasks {
               .formatted(placeOf(declaring.get())));
     }
     if (found.mayDeclare().test(path.value())) {
-      throw new NotAdoptableException(
-          "Another playbook declares it, or a task that this check has not run.");
+      doubtful.add(name);
+      return List.of();
     }
     List<NewTask> made = paths.of(path, "");
     if (made.getLast().order() == NewTask.Order.DIRECTORY) {
@@ -207,6 +212,40 @@ final class UndeclaredTasks {
           "It is a directory without drift or undeclared things. Name its files.");
     }
     return made;
+  }
+
+  /**
+   * Refuses the paths that a task may declare.
+   *
+   * @param places those of the tasks for files that the check could not compare
+   */
+  void refuseUncompared(List<String> places) {
+    String why =
+        "Another playbook declares it, or a task that this check has not run%s."
+            .formatted(places.isEmpty() ? "" : ", such as " + String.join(" or ", places));
+    doubtful.forEach(path -> refuse(path, why));
+  }
+
+  /** Returns the memberships, keys and jobs of the adopted accounts that were not selected. */
+  List<String> leftOfAccounts() {
+    Set<String> accounts =
+        found.all().stream()
+            .map(Candidate::now)
+            .filter(
+                thing -> thing.kind().equals(Resource.USER) && tasks.containsKey(thing.describe()))
+            .map(Thing::name)
+            .collect(Collectors.toSet());
+    return found.all().stream()
+        .map(each -> each.addition().orElseThrow())
+        .filter(
+            each ->
+                accounts.contains(
+                    each.thing().kind().equals(Thing.MEMBERSHIP)
+                        ? each.thing().address().getFirst()
+                        : each.owner()))
+        .map(each -> each.thing().describe())
+        .filter(name -> !tasks.containsKey(name))
+        .toList();
   }
 
   private String placeOf(Call call) {

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The files of the project: which of them plumb may replace, and the edits that it has for them.
@@ -55,6 +57,10 @@ public final class WorkingTree {
 
   static Path locate(String name) {
     return Path.of(name).toAbsolutePath().normalize();
+  }
+
+  static Path locate(Place place) {
+    return locate(place.source().name());
   }
 
   static Path real(Path path) {
@@ -115,30 +121,58 @@ public final class WorkingTree {
     return stored;
   }
 
-  private void requireCommitted(String relative, String name) {
-    ProcessBuilder git =
-        new ProcessBuilder(
-                "git",
-                "-C",
-                root.toString(),
-                "--literal-pathspecs",
-                "status",
-                "--porcelain",
-                "--ignored",
-                "--untracked-files=all",
-                "--",
-                relative)
-            .redirectError(ProcessBuilder.Redirect.DISCARD);
+  /** Returns the output of git; empty if its status is not 0. */
+  private Optional<String> git(String... words) throws IOException {
+    List<String> command = new ArrayList<>(List.of("git", "-C", root.toString()));
+    command.addAll(List.of(words));
+    ProcessBuilder git = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
     git.environment().putAll(variables);
     git.environment().put("GIT_OPTIONAL_LOCKS", "0");
+    Process process = git.start();
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return Optional.of(output).filter(_ -> process.onExit().join().exitValue() == 0);
+  }
+
+  /** Returns whether git is known to ignore a new file. */
+  boolean isIgnored(Path file) {
+    return gitConfirms(Stream.of("check-ignore", "--", file.toString()));
+  }
+
+  /**
+   * Returns whether files are known to be as in a commit.
+   *
+   * @param commit a text of the host's record
+   */
+  boolean areAsIn(String commit, Set<Path> files) {
+    return commit.matches("\\p{XDigit}{7,64}")
+        && gitConfirms(
+            Stream.concat(
+                Stream.of("--literal-pathspecs", "diff", "--quiet", commit, "--"),
+                files.stream().map(file -> real(file).toString())));
+  }
+
+  private boolean gitConfirms(Stream<String> words) {
+    try {
+      return isRepository && git(words.toArray(String[]::new)).isPresent();
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private void requireCommitted(String relative, String name) {
     String status;
     try {
-      Process process = git.start();
-      process.getOutputStream().close();
-      status = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (process.onExit().join().exitValue() != 0) {
-        throw new IOException("\"git status\" has failed");
-      }
+      status =
+          git(
+                  "--literal-pathspecs",
+                  "status",
+                  "--porcelain",
+                  "--ignored",
+                  "--untracked-files=all",
+                  "--",
+                  relative)
+              .orElseThrow(() -> new IOException("\"git status\" has failed"));
     } catch (IOException e) {
       throw new NotAdoptableException(
           "plumb cannot tell whether %s has uncommitted edits: %s."
