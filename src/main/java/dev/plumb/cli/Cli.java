@@ -188,18 +188,19 @@ public final class Cli {
     }
     CommandSpec spec = innermost.commandSpec();
     if (innermost.isUsageHelpRequested() || args.length == 0) {
-      environment.out().println(HelpText.of(spec.commandLine()));
+      environment.out().println(HelpText.of(spec.commandLine(), false));
       // A script whose command is an empty variable must not succeed.
       return (args.length == 0 ? ExitStatus.BAD_INPUT : ExitStatus.DONE).number();
     }
     if (spec.userObject() instanceof Subcommand<?> command) {
       try {
         LinkedProject.follow(environment);
+        List<String> words = new ArrayList<>(List.of(args));
+        if (words.addAll(1, command.implied(innermost, environment))) {
+          innermost = parse(words);
+        }
         ParseResult typed = innermost;
-        List<String> defaults = command.defaults(innermost, environment);
-        if (!defaults.isEmpty()) {
-          List<String> words = new ArrayList<>(List.of(args));
-          words.addAll(1, defaults);
+        if (words.addAll(1, command.defaults(innermost, environment))) {
           innermost = parse(words);
         }
         Optional<WarmUse> warm = WarmCommand.begin(innermost, isWarm, environment);
@@ -234,7 +235,7 @@ public final class Cli {
             "Keeps hosts in their declared state: inspects them, reports drift, and repairs it over"
                 + " SSH.")
         .commandListHeading("")
-        .footer("", "plumb help COMMAND describes a command. plumb init writes a first project.");
+        .footer("", "plumb help COMMAND describes a command, and plumb help --all lists them all.");
     standardOptions(root);
     root.addOption(
         OptionSpec.builder("--version")

@@ -99,9 +99,7 @@ public final class RecordedEvents {
                       .map(each -> new RecordedEvents(((Value.Entries) each).map()).validation())
                       .toList());
           case "warned" ->
-              new Event.Warned(
-                  problem(Severity.WARNING)
-                      .orElseGet(() -> Diagnostic.warning("Warning", Place.NONE, text("message"))));
+              new Event.Warned(problem(Severity.WARNING).orElseGet(() -> warning(text("message"))));
           case "run_ended" ->
               new Event.RunEnded(
                   summaries(),
@@ -197,6 +195,14 @@ public final class RecordedEvents {
   /** Returns empty for a constant of a newer version, so that the rest of the result opens. */
   private <E> Optional<E> constant(String name, E[] all) {
     return Stream.of(all).filter(each -> each.toString().equals(text(name))).findFirst();
+  }
+
+  /** The message of a warning begins with its summary. */
+  private static Diagnostic warning(String message) {
+    String[] parts = message.split(": ", 2);
+    return parts.length == 2
+        ? Diagnostic.warning(parts[0], Place.NONE, parts[1])
+        : Diagnostic.warning("Warning", Place.NONE, message);
   }
 
   private Optional<Diagnostic> problem(Severity severity) {

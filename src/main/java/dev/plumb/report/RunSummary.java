@@ -43,7 +43,7 @@ public final class RunSummary {
     boolean hadNoTask =
         run.hosts().values().stream()
             .allMatch(counts -> worst(counts) == Status.OK && counts.ok() + counts.skipped() == 0);
-    add(sentence, numbers, Status.OK, hadNoTask ? "had no task" : "in sync", ", ");
+    add(sentence, numbers, Status.OK, hadNoTask ? "had no task to run" : "in sync", ", ");
     add(sentence, numbers, Status.SKIPPED, "not finished", ", ");
     String separator = "; ";
     for (Status problem : List.copyOf(numbers.keySet())) {

@@ -135,6 +135,7 @@ public record FormerFile(
       changes.add(
           now.isFile()
               ? Change.of("content", "of the run", "as before")
+                  .describedAs("content", "as the run left it", "as it was before")
               : Change.of("target", now.content(), before.content()));
     }
     boolean replaces = !changes.isEmpty();
@@ -145,7 +146,9 @@ public record FormerFile(
       Change.addDifference(changes, "mode", now.permissions(), before.permissions());
       Change.addDifference(changes, "owner", now.owner(), before.owner());
       if (!FileState.agree(now.extended(), before.extended())) {
-        changes.add(Change.of("attributes", "of the run", "as before"));
+        changes.add(
+            Change.of("attributes", "of the run", "as before")
+                .describedAs("attributes", "as the run left them", "as they were before"));
       }
     }
     return Plan.of(Change.withSteps(changes, List.of(step(now, replaces))), before);

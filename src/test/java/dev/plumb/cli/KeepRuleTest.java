@@ -3,6 +3,7 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.engine.leftover.KeepRule;
+import dev.plumb.report.terminal.PlainWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,10 @@ class KeepRuleTest extends TeamFixture {
   void keepsItsThing(KeepRule rule) {
     String options = arrange(rule);
     // The warning of a restoration names the thing.
-    String reason = rule == KeepRule.NEEDED ? "needs the file ~b" : rule.because("\0", "\0").text();
+    String reason =
+        rule == KeepRule.NEEDED
+            ? "needs the file ~b"
+            : PlainWords.whyKept(rule.because("\0", "\0").text());
     assertThat(
             plumb(rule == KeepRule.HOST_NOT_APPLIED ? 6 : 0, "prune site.yml -y -v" + options)
                 .lines())
@@ -213,6 +217,7 @@ class KeepRuleTest extends TeamFixture {
 
   private static String row(KeepRule rule) {
     return "| %s | %s | %s |"
-        .formatted(rule.because("...", "...").text(), rule.sentence(), rule.wayOut());
+        .formatted(
+            PlainWords.whyKept(rule.because("...", "...").text()), rule.sentence(), rule.wayOut());
   }
 }

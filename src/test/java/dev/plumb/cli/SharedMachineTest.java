@@ -71,6 +71,6 @@ class SharedMachineTest {
     run("apply", "two");
 
     assertThat(run("check", "two"))
-        .contains("file of-one (stays: it is held by site.yml for the host one");
+        .contains("file of-one (stays: it was declared by site.yml for the host one");
   }
 }

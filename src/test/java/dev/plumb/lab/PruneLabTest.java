@@ -128,7 +128,7 @@ class PruneLabTest {
 
     assertThat(plumb(0, "apply", "--prune", "--also", "user pruned"))
         .contains("plumb removes no home")
-        .doesNotContain("only by name");
+        .doesNotContain("only on request");
 
     assertThat(on("! getent passwd pruned && cat /home/pruned/.ssh/authorized_keys")).isEmpty();
     assertThat(plumb(0, "check")).doesNotContain("leftover");

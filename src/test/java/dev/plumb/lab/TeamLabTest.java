@@ -69,7 +69,7 @@ class TeamLabTest {
     assertThat(prune(declaredUnit + dropped, declaredUnit))
         .contains(
             "team-job.service (stays: its unit file stays",
-            "group team (stays: it goes only by name");
+            "group team (stays: a prune removes it only on request");
 
     assertThat(
             LabHosts.output(

@@ -286,7 +286,8 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
                   Restorer.Found.of(
                       at.table(state),
                       desired,
-                      Change.of("content", "of the run", "as before", step)));
+                      Change.of("content", "of the run", "as before", step)
+                          .describedAs("content", "as the run left it", "as it was before")));
     }
     if (left.kind().equals(Thing.CRONTAB_LINE)) {
       return at.probe().map(state -> at.withoutLine(state, left));

@@ -102,14 +102,18 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     int files = StarterProject.project(schema.get(), !hasGitignore, target).writeTo(target);
     return """
         Wrote %d files to %s. Next, in that directory:
-            plumb check site.yml     # shows what would change: one file in your home directory
-            plumb apply site.yml     # makes the changes
+            plumb check              # shows what would change: one file in your home directory
+            plumb apply              # makes the changes
             plumb test roles/%s   # tests the role on a disposable host
         Then put your hosts into inventory/hosts.yml.
         """
             .formatted(
                 files, shown.toString().equals(".") ? "this directory" : shown, StarterProject.ROLE)
-        + (hasGitignore ? "Add " + StarterProject.SCHEMA + " to your .gitignore.\n" : "");
+        + (hasGitignore
+            ? "Add "
+                + StarterProject.SCHEMA
+                + ", site.plan and vault-password to your .gitignore.\n"
+            : "");
   }
 
   private static String writeRole(Path target, Path shown, String name) {

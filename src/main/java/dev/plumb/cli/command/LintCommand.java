@@ -82,7 +82,11 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "1..*", "PLAYBOOK", "Playbooks, roles, or directories of these.");
+    Flags.positional(
+        spec,
+        "0..*",
+        "PLAYBOOK",
+        "Playbooks, roles, or directories of these" + MainPlaybook.DEFAULT);
     Flags.values(
         spec,
         "FILE",
@@ -99,6 +103,11 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     Flags.values(spec, "RULE", "Exit with status 5 on warnings of this rule.", "--fail-on-rule");
     Flags.flag(spec, "List the tasks as well.", "--list-tasks");
     WarmCommand.declareOption(spec);
+  }
+
+  @Override
+  public List<String> implied(ParseResult given, ProcessEnvironment environment) {
+    return MainPlaybook.unlessNamed(given, environment);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.tool.savedplan.PlanUse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -25,11 +26,27 @@ public final class PlanCommand extends PlaybookCommand {
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "1..*", "PLAYBOOK", "Playbooks to check, or: show FILE.");
-    Flags.value(spec, "FILE", "File to save the plan in.", "-o", "--output");
+    Flags.positional(
+        spec, "0..*", "PLAYBOOK", "Playbooks to check (default: site.yml), or: show FILE.");
+    Flags.value(
+        spec,
+        "FILE",
+        "File to save the plan in (default: site.plan for site.yml).",
+        "-o",
+        "--output");
     HostOptions.declareFleet(spec);
     declareRun(spec);
     WarmCommand.declareOption(spec);
+  }
+
+  @Override
+  public List<String> implied(ParseResult given, ProcessEnvironment environment) {
+    List<String> words = new ArrayList<>(MainPlaybook.unlessNamed(given, environment));
+    String first = words.isEmpty() ? Flags.positionals(given).getFirst() : words.getFirst();
+    if (!first.equals(SHOW) && !Flags.has(given, "--output")) {
+      words.add("--output=" + first.replaceAll("^.*/|\\.ya?ml$", "") + ".plan");
+    }
+    return words;
   }
 
   @Override

@@ -81,6 +81,19 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
           playbooks, newHosts, newReporting, startAt, confirmTasks, listHosts, listing, lab, plan);
     }
 
+    Options with(Path playbook) {
+      return new Options(
+          List.of(playbook),
+          hosts,
+          reporting,
+          startAt,
+          confirmTasks,
+          listHosts,
+          listing,
+          lab,
+          plan);
+    }
+
     Options with(PlanUse use) {
       return new Options(
           playbooks,
@@ -104,7 +117,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
 
     @Override
     public void declare(CommandSpec spec) {
-      Flags.positional(spec, "0..*", "PLAYBOOK", "Playbooks to apply.");
+      Flags.positional(spec, "0..*", "PLAYBOOK", "Playbooks to apply" + MainPlaybook.DEFAULT);
       Flags.flag(spec, "Change nothing, like plumb check.", "-C", "--check");
       Flags.value(
           spec, "ID", "Continue an interrupted run: repeat it with its options.", "--resume");
@@ -128,6 +141,13 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       HostOptions.declareFleet(spec);
       declareRun(spec);
       WarmCommand.declareOption(spec);
+    }
+
+    @Override
+    public List<String> implied(ParseResult given, ProcessEnvironment environment) {
+      return Flags.has(given, "--plan") || Flags.has(given, "--resume")
+          ? List.of()
+          : MainPlaybook.unlessNamed(given, environment);
     }
 
     @Override
@@ -210,7 +230,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
 
     @Override
     public void declare(CommandSpec spec) {
-      Flags.positional(spec, "1..*", "PLAYBOOK", "Playbooks to check.");
+      Flags.positional(spec, "0..*", "PLAYBOOK", "Playbooks to check" + MainPlaybook.DEFAULT);
       Flags.flag(
           spec,
           "Also list what nobody declares in places that grant access or run code.",
@@ -219,6 +239,11 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       HostOptions.declareFleet(spec);
       declareRun(spec);
       WarmCommand.declareOption(spec);
+    }
+
+    @Override
+    public List<String> implied(ParseResult given, ProcessEnvironment environment) {
+      return MainPlaybook.unlessNamed(given, environment);
     }
 
     @Override
@@ -295,7 +320,10 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
   /** Declares the options of every command that runs playbooks. */
   public static void declareRun(CommandSpec spec) {
     HostOptions.declare(spec);
-    Flags.flag(spec, "In a check, run validators on the files as they would be.", "--validate");
+    Flags.flag(
+        spec,
+        "Let a check run validators, such as nginx -t, on the files as they would be.",
+        "--validate");
     Flags.flag(spec, "Override --validate and its setting.", "--no-validate");
     declareTags(spec);
     Flags.flag(spec, "Run handlers also on hosts where a task failed.", "--force-handlers");

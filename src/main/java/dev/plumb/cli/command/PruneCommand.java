@@ -34,7 +34,8 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "1..*", "PLAYBOOK", "Playbooks, as they were applied.");
+    Flags.positional(
+        spec, "0..*", "PLAYBOOK", "Playbooks, as they were applied" + MainPlaybook.DEFAULT);
     Flags.flag(
         spec, "Only show what would be removed; exit status 2 if there is any.", "-C", "--check");
     Flags.flag(spec, "Remove without asking; required without a terminal.", "-y", "--yes");
@@ -54,6 +55,11 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
         PlaybookCommand.ALSO);
     Flags.values(
         spec, "PATTERN", "Keep these leftovers, and no longer list them.", PlaybookCommand.FORGET);
+  }
+
+  @Override
+  public List<String> implied(ParseResult given, ProcessEnvironment environment) {
+    return MainPlaybook.unlessNamed(given, environment);
   }
 
   @Override

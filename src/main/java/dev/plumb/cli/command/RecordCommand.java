@@ -122,7 +122,7 @@ public final class RecordCommand implements Subcommand<RecordCommand.Options> {
       lines.add(heading);
       holding.made().forEach(thing -> lines.add("  " + thing));
       if (holding.existing() > 0) {
-        lines.add("  " + holding.existing() + " that existed before");
+        lines.add("  " + "resources that existed before plumb managed them: " + holding.existing());
       }
     }
     return lines;

@@ -4,18 +4,14 @@ import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.run.PastRun;
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.engine.RunOptions.Mode;
-import dev.plumb.engine.event.Event;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
-import dev.plumb.shell.ShellQuote;
 import dev.plumb.tool.history.RecordedRun;
 import dev.plumb.tool.history.Repetitions;
 import dev.plumb.tool.history.RunHistory;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,7 +27,7 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
 
   @Override
   public Usage usage() {
-    return new Usage("runs", "List, show and compare recorded runs.");
+    return new Usage("runs", "List who has changed how much, and show or compare runs.");
   }
 
   @Override
@@ -66,7 +62,7 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
       throw Flags.invalid("runs", "makes reports only of one run: runs show ID");
     }
     if (words.isEmpty()) {
-      list(history, options.all(), environment.out());
+      list(history, options.all(), environment);
     } else if (verb.equals("show") && words.size() == 2) {
       PastRun.report(history.read(words.get(1)).timeline(), options.reporting(), environment);
     } else if (verb.equals("diff") && words.size() == 3) {
@@ -79,7 +75,8 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     return ExitStatus.DONE.number();
   }
 
-  private static void list(RunHistory history, boolean all, PrintStream out) {
+  private static void list(RunHistory history, boolean all, ProcessEnvironment environment) {
+    PrintStream out = environment.out();
     List<String> ids = history.ids();
     List<RecordedRun> runs = new ArrayList<>();
     int refused = 0;
@@ -95,10 +92,8 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
       out.println("No recorded runs.");
       return;
     }
-    for (RecordedRun run : runs) {
-      out.println(
-          "%-20s  %-12s  %s".formatted(run.id(), ending(run), ShellQuote.arguments(run.command())));
-    }
+    (environment.terminals().out() ? RunList.table(runs, environment) : RunList.plain(runs))
+        .forEach(out::println);
     if (ids.size() > runs.size() + refused) {
       out.println("and " + (ids.size() - runs.size() - refused) + " earlier runs: --all");
     }
@@ -107,15 +102,6 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
       out.println();
       repeated.forEach(out::println);
     }
-  }
-
-  private static String ending(RecordedRun run) {
-    return run.end().map(end -> ending(end, run)).orElse(run.alive() ? "running" : "interrupted");
-  }
-
-  private static String ending(Event.RunEnded end, RecordedRun run) {
-    ExitStatus status = ExitStatus.of(end, run.isCheck() ? Mode.CHECK : Mode.APPLY);
-    return status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   private static void diff(RecordedRun one, RecordedRun other, PrintStream out) {

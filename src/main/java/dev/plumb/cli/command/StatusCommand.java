@@ -16,8 +16,10 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.LiveInventory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -31,7 +33,9 @@ public final class StatusCommand implements Subcommand<StatusCommand.Options> {
 
   @Override
   public Usage usage() {
-    return new Usage("status", "Show the state of the cluster; exit status 2 means problems.");
+    return new Usage(
+        "status",
+        "Show the cluster's state, or check a project without one; exit status 2 means problems.");
   }
 
   @Override
@@ -67,6 +71,9 @@ public final class StatusCommand implements Subcommand<StatusCommand.Options> {
     if (gathered == ExitStatus.INTERRUPTED) {
       return gathered.number();
     }
+    if (!options.json() && status.isEmpty() && !isAboutCluster(options.run(), environment)) {
+      return checkProject(options.run(), environment);
+    }
     status.tryAddresses();
     if (options.json()) {
       environment.out().println(JsonWriter.readable(status.json().json()));
@@ -77,6 +84,27 @@ public final class StatusCommand implements Subcommand<StatusCommand.Options> {
             ? ExitStatus.DIFFERS
             : gathered)
         .number();
+  }
+
+  private static boolean isAboutCluster(
+      PlaybookCommand.Options run, ProcessEnvironment environment) {
+    return run.lab().isPresent() || Files.exists(environment.workingDirectory().resolve(PLAYBOOK));
+  }
+
+  private static int checkProject(PlaybookCommand.Options run, ProcessEnvironment environment) {
+    Optional<String> playbook = MainPlaybook.find(environment);
+    if (playbook.isEmpty()) {
+      environment
+          .out()
+          .println(
+              "No host of the inventory is in a cluster. To see whether the hosts are in sync, run:\n    plumb check PLAYBOOK");
+      // As for each cluster that is not there.
+      return ExitStatus.DIFFERS.number();
+    }
+    environment
+        .out()
+        .println("This project has no cluster, so this is a check of " + playbook.get() + ".");
+    return new PlaybookCommand.Check().run(run.with(Path.of(playbook.get())), environment);
   }
 
   private static Event.RunEnded gather(

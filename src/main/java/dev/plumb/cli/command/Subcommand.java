@@ -37,6 +37,11 @@ public interface Subcommand<O> {
   /** Declares options and parameters. */
   void declare(CommandSpec spec);
 
+  /** Returns arguments that the user has left out, and that count as typed. */
+  default List<String> implied(ParseResult given, ProcessEnvironment environment) {
+    return List.of();
+  }
+
   /**
    * Returns options that the user did not give, as words of the command line: by default those of
    * the project's settings.

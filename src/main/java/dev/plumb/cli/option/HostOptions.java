@@ -79,14 +79,15 @@ public record HostOptions(
     Flags.number(
         spec,
         "N",
-        "Number of runs whose former state hosts keep for undo (default: 0).",
+        "Number of runs that can be undone (default: 0; plumb init sets 10).",
         "--keep-undo");
     Flags.flag(spec, "Probe, read and change nothing before its task's turn.", "--no-lookahead");
-    Flags.flag(spec, "In a check, run all commands with changed_when: false.", "--run-queries");
+    Flags.flag(
+        spec, "Let a check run all commands that have changed_when: false.", "--run-queries");
     Flags.values(
         spec,
         "NAME",
-        "In a check, run this task, or the queries of this role.",
+        "Let a check run this task, or the commands of this role that change nothing.",
         "--read-only-task");
   }
 

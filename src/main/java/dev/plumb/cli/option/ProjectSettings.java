@@ -191,6 +191,21 @@ public final class ProjectSettings {
         .toList();
   }
 
+  /** Returns the words of the command line that each setting stands for. */
+  static List<List<String>> asOptions(ProcessEnvironment environment) {
+    Value.Entries settings = read(environment, new ArrayList<>()).orElse(Value.Entries.EMPTY);
+    List<List<String>> options = new ArrayList<>();
+    OPTIONS.forEach(
+        (key, option) -> {
+          for (Value value : settings.get(key).map(ProjectSettings::texts).orElse(List.of())) {
+            List<String> words = new ArrayList<>();
+            add(option, value, words, new Diagnostics());
+            options.add(words);
+          }
+        });
+    return options;
+  }
+
   /** Returns the names of all settings. */
   public static List<String> names() {
     List<String> names = new ArrayList<>(OPTIONS.keySet());

@@ -3,8 +3,10 @@ package dev.plumb.cli.option;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.shell.ShellQuote;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Model.OptionSpec;
@@ -63,6 +65,21 @@ public final class RunWords {
       }
     }
     return ShellQuote.arguments(kept);
+  }
+
+  /** Returns what removes the options that the project's settings give today. */
+  public static UnaryOperator<List<String>> withoutSettings(ProcessEnvironment environment) {
+    List<List<String>> settings = ProjectSettings.asOptions(environment);
+    return words -> {
+      List<String> kept = new ArrayList<>(words);
+      for (List<String> option : settings) {
+        int at = Collections.indexOfSubList(kept, option);
+        if (at >= 0) {
+          kept.subList(at, at + option.size()).clear();
+        }
+      }
+      return kept;
+    };
   }
 
   /** Returns the values of an option among the words. */

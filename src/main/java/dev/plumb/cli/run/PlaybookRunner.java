@@ -26,6 +26,7 @@ import dev.plumb.report.terminal.LogProgress;
 import dev.plumb.reversal.PruningApply;
 import dev.plumb.reversal.Reversal;
 import dev.plumb.reversal.Reversals;
+import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.tool.history.LateQuestions;
 import dev.plumb.tool.history.RunRecorder;
 import java.nio.file.Path;
@@ -220,11 +221,13 @@ public record PlaybookRunner(
           confirmTasks
               ? new TaskConfirmation(environment.prompter(), reports::flush)
               : hooks.accepts();
+      GitCheckout checkout = Wiring.checkout(playbooks, hosts, environment);
       if (hosts.keptRuns() > 0) {
         reports.add(
             new RunRecorder(
                 hosts.words(),
                 hosts.keptRuns(),
+                checkout,
                 ended -> ExitStatus.of(ended, hosts.run().mode()).number(),
                 environment));
       }
@@ -251,7 +254,7 @@ public record PlaybookRunner(
       RunHooks all =
           hooks
               .accepting(accepts)
-              .recording(Wiring.checkout(playbooks, hosts, environment))
+              .recording(checkout)
               .withHealth(health(playbooks))
               .withTraces(reports.traces());
       try (InterruptHandler _ = InterruptHandler.listen(interrupt, reports::note)) {

@@ -51,6 +51,11 @@ public final class ClusterStatus implements EventSink {
     hosts.put(host, new JsonView(Value.object("state", "up").overriddenBy(report.json())));
   }
 
+  /** Returns whether no host has been asked. */
+  public boolean isEmpty() {
+    return hosts.isEmpty();
+  }
+
   /** Requests all addresses at once, and notes in each report why its own does not answer. */
   public void tryAddresses() {
     Map<String, CompletableFuture<Optional<String>>> answers = new TreeMap<>();

@@ -144,7 +144,7 @@ public final class TerminalReport implements EventSink {
             flush();
             printUnknowns();
           }
-          print(printer.lines(warned.warning()));
+          print(printer.lines(PlainWords.of(warned.warning())));
         }
       }
       case Event.RunEnded ended -> endRun(ended);

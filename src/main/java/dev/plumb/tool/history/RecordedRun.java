@@ -14,9 +14,16 @@ import java.util.stream.Collectors;
  *
  * @param command the command with the options that lead to the same run, without secrets
  * @param alive whether its process still runs
+ * @param user who has started it, and on which machine; empty if an older plumb has recorded it
+ * @param commit of an apply, with "+" behind it for local changes; empty if unknown
  */
 public record RecordedRun(
-    String id, List<String> command, boolean alive, List<RecordedEvents.Timed> timeline) {
+    String id,
+    List<String> command,
+    boolean alive,
+    String user,
+    String commit,
+    List<RecordedEvents.Timed> timeline) {
 
   public List<Event> events() {
     return RecordedEvents.events(timeline);

@@ -43,7 +43,7 @@ public final class Repetitions {
       } else if (changed
           .subList(changed.indexOf(true), changed.lastIndexOf(true))
           .contains(false)) {
-        lines.add(task + ": flaps");
+        lines.add(task + ": changed again after it was in sync");
       }
     }
     return lines;

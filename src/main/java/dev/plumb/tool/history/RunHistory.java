@@ -160,7 +160,14 @@ public final class RunHistory {
             : List.of();
     List<RecordedEvents.Timed> timeline = RecordedEvents.readTimed(lines);
     List<Event> events = RecordedEvents.events(timeline);
-    return Optional.of(new RecordedRun(id, command, isAlive(first, events), timeline));
+    return Optional.of(
+        new RecordedRun(
+            id,
+            command,
+            isAlive(first, events),
+            first.get("user").map(Value::toString).orElse(""),
+            first.get("commit").map(Value::toString).orElse(""),
+            timeline));
   }
 
   /** Returns whether the process of a run exists. A later one may have got its number. */

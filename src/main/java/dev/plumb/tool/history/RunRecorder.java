@@ -33,6 +33,7 @@ public final class RunRecorder implements EventSink {
 
   private final List<String> command;
   private final int kept;
+  private final GitCheckout checkout;
   private final ToIntFunction<Event.RunEnded> exitStatus;
   private final ProcessEnvironment environment;
   private Optional<JsonLinesReport> report = Optional.empty();
@@ -44,10 +45,12 @@ public final class RunRecorder implements EventSink {
   public RunRecorder(
       List<String> command,
       int kept,
+      GitCheckout checkout,
       ToIntFunction<Event.RunEnded> exitStatus,
       ProcessEnvironment environment) {
     this.command = command;
     this.kept = kept;
+    this.checkout = checkout;
     this.exitStatus = exitStatus;
     this.environment = environment;
   }
@@ -55,7 +58,7 @@ public final class RunRecorder implements EventSink {
   @Override
   public void accept(Event event) {
     if (event instanceof Event.RunStarted started) {
-      report = open(started.id());
+      report = open(started);
     }
     if (isRecorded(event)) {
       report.ifPresent(file -> file.accept(event));
@@ -91,9 +94,9 @@ public final class RunRecorder implements EventSink {
     return words;
   }
 
-  private Optional<JsonLinesReport> open(String id) {
+  private Optional<JsonLinesReport> open(Event.RunStarted run) {
     try {
-      Path file = create(ProjectDirectory.create(RunHistory.FOLDER, environment), id);
+      Path file = create(ProjectDirectory.create(RunHistory.FOLDER, environment), run.id());
       OutputStream out = Files.newOutputStream(file);
       String first =
           JsonWriter.write(
@@ -103,6 +106,12 @@ public final class RunRecorder implements EventSink {
                       Value.number(RunHistory.FORMAT),
                       "words",
                       Value.texts(maskedCommand()),
+                      "user",
+                      Value.text(ProcessEnvironment.description().split(",", 2)[0]),
+                      "commit",
+                      // A check changes nothing, and git would slow it down.
+                      Value.text(
+                          run.isCheck() ? "" : checkout.revision().replaceFirst("\\+.*", "+")),
                       "process",
                       Value.number(ProcessHandle.current().pid()))));
       out.write((first + "\n").getBytes(StandardCharsets.UTF_8));

@@ -242,7 +242,7 @@ final class HostKeyCheck implements HostKeyVerifier {
             ssh-keygen -lf /etc/ssh/ssh_host_%s_key.pub
         If they match, add this line to %s:
             %s
-        To accept keys of new hosts without verification, set the host key mode to accept-new.\
+        To accept keys of new hosts without verification, use --host-keys accept-new.\
         """
             .formatted(
                 settings.label(),

@@ -181,7 +181,8 @@ class InitCommandTest {
     assertThat(plumb("init", folder.toString())).isZero();
 
     assertThat(folder.resolve(".gitignore")).hasContent("*.log\n");
-    assertThat(output()).contains("Add plumb.schema.json to your .gitignore.");
+    assertThat(output())
+        .contains("Add plumb.schema.json, site.plan and vault-password to your .gitignore.");
   }
 
   @Test

@@ -349,8 +349,10 @@ final class Fields {
       reportError(
           "Template cannot be rendered yet",
           value.place(),
-          "\"%s\" is evaluated before the run. Its template can only use variables of the play and of -e."
-              .formatted(key));
+          key.equals("vars_files")
+              ? "\"vars_files\" is evaluated before the run. A file name can only use playbook_dir, -e, the play's variables and those of earlier files. For facts and inventory variables, use include_vars."
+              : "\"%s\" is evaluated before the run. Its template can only use variables of the play and of -e."
+                  .formatted(key));
     }
     return rendered;
   }
