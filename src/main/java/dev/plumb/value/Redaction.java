@@ -318,6 +318,11 @@ public final class Redaction {
   }
 
   private String withoutSecrets(String text) {
+    return replaceSecrets(text, Secret.MASK);
+  }
+
+  /** Returns the text with a placeholder for each known secret, and no other change. */
+  public String replaceSecrets(String text, String placeholder) {
     StringBuilder masked = new StringBuilder();
     int copied = 0;
     long known = keys.get();
@@ -325,7 +330,7 @@ public final class Redaction {
       int end = (known & (1L << key(text.charAt(i)))) == 0 ? 0 : endOfSecret(text, i);
       if (end > 0) {
         if (i >= copied) {
-          masked.append(text, copied, i).append(Secret.MASK);
+          masked.append(text, copied, i).append(placeholder);
         }
         copied = Math.max(copied, end);
       }

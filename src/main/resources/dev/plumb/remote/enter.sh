@@ -82,12 +82,17 @@ walk() {
       continue
     fi
     expected_path=${work_dir%/}/$path_part made=
-    if [ "$2" ] && [ ! -e "./$path_part" ]; then new_directory "$path_part" && set_label "./$path_part" && made=1 || exit 1; fi
+    if [ "$2" ] && [ ! -e "./$path_part" ]; then
+      # Several hosts can be this machine, and another one may be faster.
+      if new_directory "$path_part"; then set_label "./$path_part"; made=1
+      else [ -d "./$path_part" ] || exit 1; ! mine || made=1; fi
+    fi
     cd -P -- "./$path_part" 2>/dev/null || absent "$expected_path"
     here
     [ "$work_dir" = "$expected_path" ] || swapped "$expected_path"
     if [ "$made" ]; then
-      vacant || swapped "$expected_path"
+      # Such a host may be using it already. Nobody can exchange it in a parent that is mine, or like /tmp.
+      vacant || ( cd -P .. && mine ) || { [ -O . ] && [ "$(stat -c %u:%a ..)" = 0:1777 ]; } || swapped "$expected_path"
       "$2" || exit 1
     fi
   done

@@ -47,6 +47,18 @@ class UnfinishedChangesLabTest {
   }
 
   @Test
+  void stopsAServiceWhoseUnitFileIsGone() {
+    output(
+        HOST,
+        "cd /etc/systemd/system; printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >gone.service"
+            + " && systemctl start gone && rm gone.service && systemctl daemon-reload");
+
+    LabHosts.apply(folder, HOST, "- service: {name: gone, state: stopped}").endedWith(0);
+
+    output(HOST, "! systemctl is-active gone");
+  }
+
+  @Test
   void repeatsAFailedUpdateOfThePackageLists() {
     String task =
         "- apt_repository: {repo: 'deb [trusted=yes] copy:/srv/unfinished/apt ./', filename:"

@@ -36,7 +36,9 @@ public final class IncludeRoleModule implements ControlModule<IncludeRoleModule.
               doc = "Accepted for Ansible compatibility; must be true: the role runs each time.",
               example = "true")
           @Canonical.Added
-          Optional<Boolean> allowDuplicates) {
+          Optional<Boolean> allowDuplicates,
+      @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "true") @Canonical.Added
+          Optional<Boolean> rescuable) {
     Spec {
       if (!allowDuplicates.orElse(true)) {
         throw new IllegalArgumentException(

@@ -96,6 +96,7 @@ final class StatDetails {
     long minor = Long.parseLong(numbers[3], 16);
     return Map.of(
         "blocks", Value.number(Long.parseLong(numbers[0])),
+        "disk_usage_bytes", Value.number(Long.parseLong(numbers[0]) * 512),
         "block_size", Value.number(Long.parseLong(numbers[1])),
         "device_type",
             Value.number(

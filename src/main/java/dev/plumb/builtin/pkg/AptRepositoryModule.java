@@ -12,7 +12,9 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.Restorer;
@@ -48,6 +50,9 @@ public final class AptRepositoryModule
         ShowsLines<AptRepositoryModule.Spec, Map<RemotePath, String>> {
 
   private static final String IN_FILE = "repository in ";
+
+  private static final ShellScript UPDATE =
+      ShellScript.of(AptRepositoryModule.class, "apt-repository-update.sh");
 
   record Spec(
       @Arg(
@@ -219,6 +224,10 @@ public final class AptRepositoryModule
     Map<RemotePath, String> after = new TreeMap<>(files);
     List<Change> changes = new ArrayList<>();
     boolean found = hasLine(files, line -> is(spec, line));
+    Optional<String> mistake = AptEntries.mistakeIn(normal(spec.repo()));
+    if (spec.state() == Presence.PRESENT && !found && mistake.isPresent()) {
+      return AptEntries.refuse(mistake.get());
+    }
     if (spec.state() == Presence.ABSENT) {
       changes.addAll(
           edit(spec, after, "present", "absent", line -> is(spec, line) ? "" : line + "\n"));
@@ -242,6 +251,7 @@ public final class AptRepositoryModule
           Change.of("repository", "absent", "present", write(spec, files, text, spec.file()))
               .describedAs("repository", "absent", withoutTokens(normal(spec.repo()))));
     }
+    String former = spec.state() == Presence.PRESENT ? former(files, after) : "";
     Optional<Ppa> ppa = Ppa.parse(task.repo());
     // As in Ansible, a PPA that the host has already keeps its key, wherever that is.
     if (ppa.isPresent() && spec.state() == Presence.PRESENT && !found) {
@@ -255,7 +265,7 @@ public final class AptRepositoryModule
       after.put(key, "");
     }
     if (spec.updateCache() && (!changes.isEmpty() || files.containsKey(task.marker()))) {
-      addUpdate(changes, task);
+      addUpdate(changes, task, former);
       after.remove(task.marker());
     }
     return Plan.of(changes, after);
@@ -267,8 +277,29 @@ public final class AptRepositoryModule
         .replaceFirst("://[^/\\s]*@", "://");
   }
 
-  /** The marker makes the next run repeat an update that failed or was interrupted. */
-  private static void addUpdate(List<Change> changes, Spec spec) {
+  /** Returns the input with which {@link #UPDATE} takes the changes of files back. */
+  private static String former(Map<RemotePath, String> before, Map<RemotePath, String> after) {
+    StringBuilder input = new StringBuilder();
+    after.forEach(
+        (path, text) -> {
+          String old = before.get(path);
+          if (old == null) {
+            input.append("remove " + path.value() + "\n");
+          } else if (!old.equals(text)) {
+            input.append("restore " + path.value() + "\n");
+            old.lines().forEach(line -> input.append("|" + line + "\n"));
+          }
+        });
+    return input.toString();
+  }
+
+  /**
+   * The marker makes the next run repeat an update that was interrupted, or that failed after a
+   * removal.
+   *
+   * @param former empty if a failure takes nothing back
+   */
+  private static void addUpdate(List<Change> changes, Spec spec, String former) {
     RemotePath marker = spec.marker();
     if (!changes.isEmpty()) {
       Change first = changes.getFirst();
@@ -283,6 +314,10 @@ public final class AptRepositoryModule
                     AptSpec.updating(
                         AptOverrides.retrying(
                             spec.updateCacheRetries(), spec.updateCacheRetryMaxDelay())))));
+    if (!former.isEmpty() && steps.getFirst() instanceof Step.Run(Command update)) {
+      steps.set(
+          0, new Step.Run(UPDATE.around(update.withInput(Bytes.utf8(former)), marker.value())));
+    }
     steps.add(FileCommands.remove(marker, false));
     changes.add(Change.of("package lists", "as they are", "current", steps.toArray(Step[]::new)));
   }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
@@ -11,9 +12,11 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.WriteOptions;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.FetchesNewest;
@@ -27,6 +30,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
+import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
@@ -37,9 +41,11 @@ import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Manages a repository in apt's sources, in the format deb822. */
 public final class Deb822RepositoryModule
@@ -77,7 +83,16 @@ public final class Deb822RepositoryModule
       @Arg(doc = "The mode of the file.", example = "'0644'", defaultValue = "0644") FileMode mode,
       @Canonical.Added
           @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python.")
-          boolean installPythonDebian)
+          boolean installPythonDebian,
+      @Canonical.Added
+          @Arg(
+              doc = "The only packages that apt takes from it; needs apt 3.1.",
+              example = "[docker-ce]")
+          List<String> include,
+      @Canonical.Added
+          @Arg(doc = "Packages that apt does not take from it; needs apt 3.1.", example = "[runc]")
+          List<String> exclude,
+      @Canonical.Added @Canonical.Omitted Language language)
       implements FetchesNewest, StatesEffects {
 
     /** The arguments about how apt checks the repository, by the fields that they set. */
@@ -105,7 +120,7 @@ public final class Deb822RepositoryModule
       if (state == Presence.PRESENT && (uris.isEmpty() || suites.isEmpty())) {
         throw new IllegalArgumentException("must have \"uris\" and \"suites\"");
       }
-      if (!file(name).matches("[a-z0-9][a-z0-9._-]*")) {
+      if (!Deb822Files.ofPlumb(name).stem().matches("[a-z0-9][a-z0-9._-]*")) {
         throw new IllegalArgumentException(
             "must have a \"name\" of letters, digits, dots, dashes and spaces, but was given \""
                 + name
@@ -118,12 +133,11 @@ public final class Deb822RepositoryModule
       return downloadsKey() && change.property().equals("key") && !change.before().equals("absent");
     }
 
-    private static String file(String name) {
-      return name.strip().toLowerCase(Locale.ROOT).replace(' ', '-').replace('_', '-');
-    }
-
-    RemotePath sources() {
-      return RemotePath.of("/etc/apt/sources.list.d/" + file(name) + ".sources");
+    /** Returns the files that a new repository gets. */
+    Deb822Files files() {
+      return AnsibleRule.REPOSITORY_FILE_NAMES.appliesTo(language)
+          ? Deb822Files.ofAnsible(name)
+          : Deb822Files.ofPlumb(name);
     }
 
     boolean hasKeyText() {
@@ -134,12 +148,8 @@ public final class Deb822RepositoryModule
       return signedBy.filter(key -> key.matches("(https?|ftp)://\\S+")).isPresent();
     }
 
-    RemotePath keyring() {
-      return RemotePath.of("/etc/apt/keyrings/" + file(name) + (hasKeyText() ? ".asc" : ".gpg"));
-    }
-
     /** The file, with its fields in the order of the arguments' names. */
-    String text() {
+    String text(Layout layout) {
       StringBuilder text = new StringBuilder();
       add(text, "Allow-Downgrade-To-Insecure", checks.allowDowngradeToInsecure());
       add(text, "Allow-Insecure", checks.allowInsecure());
@@ -151,15 +161,26 @@ public final class Deb822RepositoryModule
       add(text, "Components", components);
       add(text, "Date-Max-Future", checks.dateMaxFuture().map(String::valueOf).stream().toList());
       add(text, "Enabled", enabled);
+      add(text, "Exclude", exclude);
+      add(text, "Include", include);
       add(text, "InRelease-Path", checks.inreleasePath().stream().toList());
       add(text, "Languages", languages);
       text.append("X-Repolib-Name: ").append(name).append('\n');
       add(text, "PDiffs", checks.pdiffs());
-      signedBy.ifPresent(
-          key ->
-              text.append("Signed-By: ")
-                  .append(hasKeyText() || downloadsKey() ? keyring().value() : key)
-                  .append('\n'));
+      if (layout.isKeyInline()) {
+        text.append("Signed-By:\n");
+        signedBy
+            .orElseThrow()
+            .strip()
+            .lines()
+            .forEach(line -> text.append("    " + (line.isBlank() ? "." : line.strip()) + "\n"));
+      } else {
+        signedBy.ifPresent(
+            key ->
+                text.append("Signed-By: ")
+                    .append(hasKeyText() || downloadsKey() ? layout.keyring().value() : key)
+                    .append('\n'));
+      }
       add(text, "Suites", suites);
       add(text, "Targets", targets);
       add(text, "Trusted", trusted);
@@ -191,10 +212,57 @@ public final class Deb822RepositoryModule
    * @param key the key in ASCII armor that the task declares, if any
    * @param keyExists whether there is a keyring for the repository
    * @param download how that keyring compares with the key at the URL
+   * @param layout empty for the files that a new repository gets
    */
-  record State(String sources, String key, boolean keyExists, KeyAtSource download) {
+  record State(
+      String sources,
+      String key,
+      boolean keyExists,
+      KeyAtSource download,
+      Optional<Layout> layout) {
+
     State(String sources, String key, boolean keyExists) {
-      this(sources, key, keyExists, KeyAtSource.SAME);
+      this(sources, key, keyExists, KeyAtSource.SAME, Optional.empty());
+    }
+
+    Layout layout(Spec spec) {
+      return layout.orElseGet(() -> Layout.of(spec, spec.files()));
+    }
+
+    /** Returns the state after a change, in the same files. */
+    State with(String newSources, String newKey, boolean hasKey) {
+      return new State(
+          newSources,
+          newKey,
+          hasKey,
+          KeyAtSource.SAME,
+          layout.map(at -> new Layout(at.sources(), at.keyring(), at.isKeyInline(), Map.of())));
+    }
+  }
+
+  /**
+   * Where a host has the repository.
+   *
+   * @param isKeyInline whether the text of the key is in the sources, where Ansible puts it
+   * @param duplicates the other files that have the repository, with their texts
+   */
+  record Layout(
+      RemotePath sources,
+      RemotePath keyring,
+      boolean isKeyInline,
+      Map<RemotePath, String> duplicates) {
+
+    static Layout of(Spec spec, Deb822Files files) {
+      return new Layout(files.sources(), files.keyring(spec.hasKeyText()), false, Map.of());
+    }
+  }
+
+  /** What a host has under one of the possible names. */
+  private record Found(
+      Deb822Files files, String sources, String key, boolean hasArmored, boolean hasBinary) {
+
+    String name() {
+      return Deb822Files.field(sources, "X-Repolib-Name");
     }
   }
 
@@ -203,15 +271,22 @@ public final class Deb822RepositoryModule
     static final KeyAtSource SAME = new KeyAtSource("", "");
     static final KeyAtSource UNKNOWN = new KeyAtSource("unknown", "unknown");
 
-    static KeyAtSource parse(String answer) {
-      String[] digests = answer.strip().split(" ");
-      return answer.isBlank()
-          ? SAME
-          : digests.length == 2
-              ? new KeyAtSource("sha256:" + digests[0], "sha256:" + digests[1])
-              : UNKNOWN;
+    static KeyAtSource parse(String answer, RemotePath keyring) {
+      return answer
+          .lines()
+          .map(line -> line.split(" ", -1))
+          .filter(words -> words[0].equals(keyring.value()))
+          .findFirst()
+          .map(
+              words ->
+                  words.length == 3
+                      ? new KeyAtSource("sha256:" + words[1], "sha256:" + words[2])
+                      : UNKNOWN)
+          .orElse(SAME);
     }
   }
+
+  private static final String DUPLICATE = "duplicate ";
 
   private static final ShellScript KEY_QUERY =
       ShellScript.of(Deb822RepositoryModule.class, "deb822-repository-key-query.sh");
@@ -234,20 +309,100 @@ public final class Deb822RepositoryModule
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE.writes(spec.sources(), spec.state()).affects(spec.keyring());
+    return footprint(spec, Layout.of(spec, spec.files()));
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, State found) {
+    return footprint(spec, found.layout(spec));
+  }
+
+  private static Footprint footprint(Spec spec, Layout layout) {
+    return Footprint.NONE
+        .writes(layout.sources(), spec.state())
+        .affects(layout.keyring())
+        .with(PathUse.Access.REMOVES, layout.duplicates().keySet().stream());
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(Spec spec, State before, State after) {
+    return before.layout().map(layout -> UndoScope.of(footprint(spec, layout)));
   }
 
   @Override
   public Probe<State> probe(Spec spec) {
+    List<Deb822Files> names = Deb822Files.all(spec.name());
+    Stream<String> keyrings =
+        names.stream()
+            .flatMap(files -> Stream.of(files.keyring(false).value(), files.keyring(true).value()));
     return Probe.combine(
-        TextFile.probe(spec.sources()).map(TextFile::text),
-        spec.hasKeyText() ? TextFile.probe(spec.keyring()).map(TextFile::text) : Probe.constant(""),
-        FileEntry.exists(spec.keyring()),
+        Probe.all(names.stream().map(files -> probe(spec, files)).toList()),
         spec.downloadsKey() && spec.state() == Presence.PRESENT
-            ? Probe.output(KEY_QUERY.command(spec.signedBy().orElseThrow(), spec.keyring().value()))
-                .map(KeyAtSource::parse)
-            : Probe.constant(KeyAtSource.SAME),
-        State::new);
+            ? Probe.output(
+                KEY_QUERY.command(
+                    Stream.concat(spec.signedBy().stream(), keyrings).toArray(String[]::new)))
+            : Probe.constant(""),
+        (found, downloads) -> state(spec, found, downloads));
+  }
+
+  private static Probe<Found> probe(Spec spec, Deb822Files files) {
+    return Probe.combine(
+        TextFile.probe(files.sources()).map(TextFile::text),
+        spec.hasKeyText()
+            ? TextFile.probe(files.keyring(true)).map(TextFile::text)
+            : Probe.constant(""),
+        FileEntry.exists(files.keyring(true)),
+        FileEntry.exists(files.keyring(false)),
+        (sources, key, hasArmored, hasBinary) ->
+            new Found(files, sources, key, hasArmored, hasBinary));
+  }
+
+  private static State state(Spec spec, List<Found> all, String downloads) {
+    List<Found> named =
+        all.stream().filter(each -> each.name().equals(spec.name().strip())).toList();
+    Found own = named.isEmpty() ? unnamed(spec, all) : named.getFirst();
+    String signedBy = Deb822Files.field(own.sources(), "Signed-By");
+    // Another task may provide a key that this one names by its path.
+    boolean managesKey =
+        spec.downloadsKey()
+            || (spec.state() == Presence.ABSENT
+                && AnsibleRule.REPOSITORY_FILE_NAMES.appliesTo(spec.language()));
+    boolean isArmored =
+        spec.hasKeyText()
+            || (managesKey
+                && own.hasArmored()
+                && signedBy.equals(own.files().keyring(true).value()));
+    Map<RemotePath, String> duplicates = new TreeMap<>();
+    named.stream().skip(1).forEach(each -> duplicates.put(each.files().sources(), each.sources()));
+    Layout layout =
+        new Layout(
+            own.files().sources(),
+            own.files().keyring(isArmored),
+            spec.hasKeyText() && own.sources().contains("-----BEGIN PGP"),
+            duplicates);
+    return new State(
+        own.sources(),
+        own.key(),
+        isArmored ? own.hasArmored() : own.hasBinary(),
+        KeyAtSource.parse(downloads, layout.keyring()),
+        Optional.of(layout).filter(found -> !found.equals(Layout.of(spec, spec.files()))));
+  }
+
+  /**
+   * Chooses the files if none has exactly the task's name in it. Ansible gives "php8.1" and "php81"
+   * the same file, but one repository must not replace the other.
+   */
+  private static Found unnamed(Spec spec, List<Found> all) {
+    Deb822Files ofPlumb = Deb822Files.ofPlumb(spec.name());
+    Predicate<Found> isPlumbs = each -> each.files().equals(ofPlumb);
+    Predicate<Found> exists = each -> !each.sources().isEmpty();
+    Predicate<Found> isUsual = each -> each.files().equals(spec.files());
+    Predicate<Found> isFree =
+        each -> each.name().isEmpty() || Deb822Files.ofPlumb(each.name()).equals(ofPlumb);
+    return Stream.of(isPlumbs.and(exists), isUsual.and(isFree), isPlumbs)
+        .flatMap(rule -> all.stream().filter(rule))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Override
@@ -263,22 +418,37 @@ public final class Deb822RepositoryModule
 
   @Override
   public Plan<State> plan(Spec spec, State now) {
+    Layout layout = now.layout(spec);
     List<Change> changes = new ArrayList<>();
+    String text = spec.state() == Presence.ABSENT ? "" : spec.text(layout);
+    // apt only warns of an equal one.
+    layout.duplicates().entrySet().stream()
+        .filter(file -> !Deb822Files.areEqual(file.getValue(), text))
+        .forEach(
+            file ->
+                changes.add(
+                    Change.of(
+                        DUPLICATE + file.getKey(),
+                        "present",
+                        "absent",
+                        FileCommands.remove(file.getKey(), false))));
     if (spec.state() == Presence.ABSENT) {
       if (!now.sources().isEmpty()) {
         changes.add(
             Change.of(
-                "repository", "present", "absent", FileCommands.remove(spec.sources(), false)));
+                "repository", "present", "absent", FileCommands.remove(layout.sources(), false)));
       }
       if (now.keyExists()) {
         changes.add(
-            Change.of("key", "present", "absent", FileCommands.remove(spec.keyring(), false)));
+            Change.of("key", "present", "absent", FileCommands.remove(layout.keyring(), false)));
       }
-      return Plan.of(changes, new State("", "", false));
+      return Plan.of(changes, now.with("", "", false));
     }
-    String key = spec.hasKeyText() ? spec.signedBy().orElseThrow().strip() + "\n" : "";
+
+    boolean writesKey = spec.hasKeyText() && !layout.isKeyInline();
+    String key = writesKey ? spec.signedBy().orElseThrow().strip() + "\n" : now.key();
     Step folder =
-        FileCommands.makeFolder(spec.keyring().parent(), Permissions.NONE, Optional.empty());
+        FileCommands.makeFolder(layout.keyring().parent(), Permissions.NONE, Optional.empty());
     if (!key.equals(now.key())) {
       changes.add(
           Change.of(
@@ -286,28 +456,37 @@ public final class Deb822RepositoryModule
               now.keyExists() ? "another one" : "absent",
               "present",
               folder,
-              write(spec.keyring(), key, new FileMode(0644))));
+              write(layout.keyring(), key, new FileMode(0644))));
     } else if (spec.downloadsKey() && !now.keyExists()) {
-      changes.add(Change.of("key", "absent", "present", folder, download(spec)));
+      changes.add(Change.of("key", "absent", "present", folder, download(spec, layout)));
     } else if (!now.download().stored().equals(now.download().offered())) {
       changes.add(
-          Change.of("key", now.download().stored(), now.download().offered(), download(spec)));
+          Change.of(
+              "key", now.download().stored(), now.download().offered(), download(spec, layout)));
     }
-    if (!now.sources().equals(spec.text())) {
+    boolean isWritten = Deb822Files.areEqual(now.sources(), text);
+    if (!isWritten) {
+      Optional<String> mistake = AptEntries.mistakeIn(spec.suites(), spec.components());
+      if (mistake.isPresent() && spec.enabled().orElse(true)) {
+        return AptEntries.refuse(mistake.get());
+      }
       changes.add(
           Change.of(
                   "repository",
                   now.sources().isEmpty() ? "absent" : "different",
                   "present",
-                  write(spec.sources(), spec.text(), spec.mode()))
+                  write(layout.sources(), text, spec.mode()))
               .describedAs(
                   "repository",
-                  otherFields(now.sources(), spec.text()),
-                  otherFields(spec.text(), now.sources())));
+                  otherFields(now.sources(), text),
+                  otherFields(text, now.sources())));
     }
     return Plan.of(
         changes,
-        new State(spec.text(), key, now.keyExists() || spec.hasKeyText() || spec.downloadsKey()));
+        now.with(
+            isWritten ? now.sources() : text,
+            key,
+            now.keyExists() || writesKey || spec.downloadsKey()));
   }
 
   /** Returns the fields of a file that another one lacks. */
@@ -325,11 +504,11 @@ public final class Deb822RepositoryModule
     return Step.Write.of(path, Content.utf8(text), Optional.of(mode));
   }
 
-  private static Step download(Spec spec) {
+  private static Step download(Spec spec, Layout layout) {
     FileMode mode = new FileMode(0644);
     FileOptions options =
         new FileOptions(
-            spec.keyring(),
+            layout.keyring(),
             Permissions.NONE,
             new WriteOptions(false, false),
             Optional.empty(),
@@ -349,17 +528,17 @@ public final class Deb822RepositoryModule
   public Map<String, Value> result(Spec spec, State now, List<Exec> ran) {
     return Map.of(
         "dest",
-        Value.text(spec.sources().value()),
+        Value.text(now.layout(spec).sources().value()),
         "key_filename",
-        Value.text(now.keyExists() ? spec.keyring().value() : ""),
+        Value.text(now.keyExists() ? now.layout(spec).keyring().value() : ""),
         "repo",
         Value.text(now.sources()));
   }
 
   @Override
   public List<Thing> things(Spec spec, State found) {
-    Thing sources = PathThings.of(spec.sources(), Content.utf8(found.sources()));
-    Thing key = PathThings.of(spec.keyring(), Content.utf8(found.key()));
+    Thing sources = PathThings.of(found.layout(spec).sources(), Content.utf8(found.sources()));
+    Thing key = PathThings.of(found.layout(spec).keyring(), Content.utf8(found.key()));
     return List.of(
         found.sources().isEmpty() ? sources.with(Thing.ABSENT) : sources,
         !found.keyExists()
@@ -372,9 +551,14 @@ public final class Deb822RepositoryModule
     if (change.property().equals("repository")) {
       return List.of(
           new Lines.Edited(
-              spec.sources().value(),
+              found.layout(spec).sources().value(),
               Bytes.utf8(found.sources()),
-              Bytes.utf8(spec.state() == Presence.ABSENT ? "" : spec.text())));
+              Bytes.utf8(spec.state() == Presence.ABSENT ? "" : spec.text(found.layout(spec)))));
+    }
+    if (change.property().startsWith(DUPLICATE)) {
+      RemotePath path = RemotePath.of(change.property().substring(DUPLICATE.length()));
+      String text = found.layout(spec).duplicates().getOrDefault(path, "");
+      return List.of(new Lines.Edited(path.value(), Bytes.utf8(text), Bytes.EMPTY));
     }
     return spec.downloadsKey() && spec.state() == Presence.PRESENT
         ? List.of(new Lines.None("the key is downloaded"))

@@ -218,8 +218,11 @@ public final class ServiceModule
 
   @Override
   public Plan<ServiceFound> recheck(ServiceSpec spec, ServiceFound after) {
-    // Disabling a unit removes its aliases.
-    if (after.unit() instanceof UnitState.NotFound && spec.enabled().equals(Optional.of(false))) {
+    // Disabling a unit removes its aliases, and systemd forgets a stopped unit without a file.
+    if (after.unit() instanceof UnitState.NotFound
+        && (spec.enabled().equals(Optional.of(false))
+            || (spec.enabled().isEmpty()
+                && spec.state().equals(Optional.of(ServiceSpec.State.STOPPED))))) {
       return Plan.inSync();
     }
     if (!(after.unit() instanceof UnitState.Found found)) {

@@ -51,7 +51,9 @@ final class UnitProbe {
                     PROPERTIES,
                     unit.value(),
                     spec.enabled().isPresent() ? "others" : ""),
-            UnitProbe::parse);
+            spec.state().equals(Optional.of(ServiceSpec.State.STOPPED))
+                ? UnitProbe::parseToStop
+                : UnitProbe::parse);
     if (spec.daemonReload()) {
       shown =
           shown.and(
@@ -111,6 +113,25 @@ final class UnitProbe {
         ? Reading.of(
             new UnitState.Manager(ended.out().lines().anyMatch("NeedDaemonReload=yes"::equals)))
         : failed(ended);
+  }
+
+  /** As {@link #parse}, but finds a unit that still runs although its file is gone. */
+  static Reading<UnitState> parseToStop(Exec.Exited ended) {
+    Map<String, String> properties = ServiceState.properties(ended.out());
+    boolean runs = !properties.getOrDefault("ActiveState", "inactive").matches("inactive|failed");
+    return parse(ended)
+        .map(
+            state ->
+                state instanceof UnitState.NotFound && runs
+                    ? new UnitState.Found(
+                        LoadState.NOT_FOUND,
+                        constant(ActiveState.class, properties, "ActiveState"),
+                        properties.getOrDefault("SubState", ""),
+                        UnitFileState.NONE,
+                        false,
+                        false,
+                        Optional.empty())
+                    : state);
   }
 
   /** Reads an answer of {@code systemctl show --property=... -- UNIT}. */

@@ -100,7 +100,7 @@ public final class UnreachedTasks {
     if (!Collections.disjoint(varying.variables(), prepared.dependence().taskVars())) {
       varying.add(instance.potential());
     }
-    instance.task().register().ifPresent(varying::addVariable);
+    instance.task().registeredNames().forEach(varying::addVariable);
     hasEmptyLoop |=
         prepared.items().isEmpty()
             && !instance.task().has(ModuleTrait.PRINTS_MESSAGE)

@@ -92,7 +92,9 @@ final class Speculation {
       if (!loops && items.getFirst() instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
         variables(call).ifPresent(expected::putAll);
       }
-    } else if (register.isPresent() && !Redaction.isSecretName(register.get())) {
+    } else if (register.isPresent()
+        && task.task().projections().isEmpty()
+        && !Redaction.isSecretName(register.get())) {
       List<Value> results = new ArrayList<>();
       for (PreparedTask.Item item : items) {
         if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {

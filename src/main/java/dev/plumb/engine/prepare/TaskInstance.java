@@ -397,7 +397,7 @@ public final class TaskInstance {
   /** Returns the variables that all hosts get if it runs once. */
   public Collection<String> sharedVariables() {
     return task.inherited().options().delegateFacts()
-        ? task.register().stream().toList()
+        ? task.registeredNames()
         : potential.variables();
   }
 

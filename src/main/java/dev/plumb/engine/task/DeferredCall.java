@@ -141,7 +141,7 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
             : own;
 
     for (String name : task.instance().potential().namedVariables()) {
-      (written.register().equals(Optional.of(name)) ? own : receiver).set(name, unknown);
+      (written.registeredNames().contains(name) ? own : receiver).set(name, unknown);
     }
     return !task.instance().potential().computesNames();
   }

@@ -178,7 +178,7 @@ public final class MissedTasks {
         }
       }
       // A skipped task registers too.
-      task.register(vars).ifPresent(this::addName);
+      task.register(vars).ifPresent(_ -> task.task().registeredNames().forEach(this::addName));
     }
 
     private void add(TaskInstance task, PreparedTask.Item item) {

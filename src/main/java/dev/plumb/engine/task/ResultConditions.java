@@ -88,8 +88,13 @@ final class ResultConditions {
   /** Returns whether {@code break_when} ends the loop. A check that cannot know goes on. */
   boolean breaksLoop(ModuleCall<?, ?> call, Outcome outcome) {
     List<Value> conditions = on.task().loop().map(Loop::breakWhen).orElse(List.of());
+    if (conditions.isEmpty()) {
+      return false;
+    }
+    Map<String, Value> local = new LinkedHashMap<>(call.loopVars());
+    local.putAll(new Registration(on).afterItem(outcome));
     try {
-      return !conditions.isEmpty() && conditions.stream().allMatch(c -> holds(c, call, outcome));
+      return conditions.stream().allMatch(c -> on.holds(c, local));
     } catch (UnknownValueException _) {
       return false;
     }
@@ -98,7 +103,7 @@ final class ResultConditions {
   /** Returns whether {@code ignore_errors} applies. */
   boolean ignoresErrors(Outcome outcome) {
     Map<String, Value> local = new LinkedHashMap<>();
-    on.task().register().ifPresent(name -> local.put(name, outcome.registered()));
+    local.putAll(new Registration(on).forConditions(outcome));
     return on.task().inherited().ignoreErrors().map(value -> on.holds(value, local)).orElse(false);
   }
 
@@ -115,7 +120,7 @@ final class ResultConditions {
 
   private Map<String, Value> withResult(ModuleCall<?, ?> call, Outcome outcome) {
     Map<String, Value> local = new LinkedHashMap<>(call.loopVars());
-    on.task().register().ifPresent(name -> local.put(name, outcome.registered()));
+    local.putAll(new Registration(on).forConditions(outcome));
     return local;
   }
 }

@@ -123,11 +123,7 @@ public final class TaskOutcomes {
       hasReportedItem = true;
       events.itemEnded(
           outcome, LoopOutcome.label(on, items.size() - 1, item), hidesCall || hidesItem(item));
-      if (outcome.status() != Status.SKIPPED || outcome.isUnknown()) {
-        on.task()
-            .register()
-            .ifPresent(name -> on.host().vars().set(name, items.getLast().registered()));
-      }
+      new Registration(on).itemEnded(items);
     }
   }
 
@@ -181,11 +177,12 @@ public final class TaskOutcomes {
     }
   }
 
-  private void publish(Outcome end) {
-    noteLastingChange(end);
-    on.instance()
-        .register(on.host().vars())
-        .ifPresent(name -> on.host().vars().set(name, registered(end)));
+  private void publish(Outcome outcome) {
+    noteLastingChange(outcome);
+    Outcome end =
+        on.instance().register(on.host().vars()).isEmpty()
+            ? outcome
+            : new Registration(on).taskEnded(outcome, registered(outcome), items);
     if (on.context().mode().check()) {
       on.host()
           .unknowns()
@@ -283,7 +280,7 @@ public final class TaskOutcomes {
   /** Returns the variables that all hosts get if the task runs once. A skipped one has set none. */
   public Collection<String> sharedVariables() {
     return items.stream().allMatch(item -> item.status() == Status.SKIPPED && !item.isUnknown())
-        ? on.task().register().stream().toList()
+        ? on.task().registeredNames()
         : on.instance().sharedVariables();
   }
 

@@ -382,7 +382,7 @@ public final class MeteredHost implements RemoteHost {
     Task task = call.instance().task();
     if (tracing.traces().stream().anyMatch(RunTrace::followsOutput)
         && !call.noLog()
-        && task.register().filter(Redaction::isSecretName).isEmpty()
+        && task.registeredNames().stream().noneMatch(Redaction::isSecretName)
         && (task.has(ModuleTrait.TAKES_COMMAND_LINE)
             || call.footprint().reach() == Footprint.Reach.INSTALLS_PACKAGES)) {
       Consumer<String> show =

@@ -99,6 +99,12 @@ public final class HostVars {
     changed();
   }
 
+  /** Removes what a task has set or registered. */
+  public void unset(String name) {
+    set.remove(name);
+    changed();
+  }
+
   /** Copies a variable that a task set to other hosts. */
   public void copy(String name, List<HostVars> others) {
     Value value = set.get(name);

@@ -82,6 +82,13 @@ public enum AnsibleRule {
       "a task that only reads, such as `debug`",
       "notifies handlers without a connection, so the next run does not catch up on them"),
 
+  INCLUDES_IN_COMMON_ORDER(
+      "an include whose loop differs between hosts",
+      "runs the items in the order in which the hosts first name them, even if a later host lists them in another order"),
+  RESULT_EXPRESSIONS(
+      "`register` with a mapping, and `_task`",
+      "work [as in ansible-core 2.21](#ansible-core-221-and-222)"),
+
   // Variables and facts
   ROLE_VARIABLES_STAY_IN_ROLE(
       "`vars` of a role's entry or of `import_role`",
@@ -198,6 +205,9 @@ public enum AnsibleRule {
       "`copy`, `template` into a new directory",
       "give it `owner`, `group` and `directory_mode`, not the default permissions"),
   CRON_FILE_WITH_ANY_NAME("`cron`", "accepts a name in `cron_file` that Debian's cron ignores"),
+  REPOSITORY_FILE_NAMES(
+      "`deb822_repository`",
+      "leaves dots out of the name of a new file, as ansible-core 2.20 does. A removal also takes the repository's key in `/etc/apt/keyrings/NAME.asc`"),
   CONTAINER_KEEPS_OTHER_ENTRIES(
       "`docker_container`",
       "keeps an entry that is removed from an argument, unless the comparison is strict"),

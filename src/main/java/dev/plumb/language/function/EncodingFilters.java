@@ -48,6 +48,7 @@ final class EncodingFilters {
           md5(value) sha1|checksum(value) to_uuid(value namespace)
           password_hash(value hashtype salt salt_size rounds ident)
           vault(value secret salt vault_id wrap_object) unvault(value secret vault_id)
+          register_secret(value validation_action) mask_secrets(value mask_placeholder)
           """);
 
   /** Ansible's namespace of generated UUIDs. */
@@ -63,6 +64,12 @@ final class EncodingFilters {
         JsonDump given = JsonDump.of(args, 4L, true);
         yield new JsonDump(given.indent(), ",", ": ", given.sorted(), given.ascii()).write(value);
       }
+      case "register_secret" -> registerSecret(value, args, around);
+      case "mask_secrets" ->
+          around
+              .redaction()
+              .withoutCredentials()
+              .replaceSecrets(Py.string(value), args.string("mask_placeholder", "$REDACTED$"));
       case "tojson" ->
           Pattern.compile("[<>&']")
               .matcher(JsonDump.of(args, Py.NONE, true).write(value))
@@ -176,6 +183,19 @@ final class EncodingFilters {
             .orElseThrow(() -> PyError.failure("The secret does not decrypt the string."));
     around.redaction().register(Secret.of(plain));
     return plain;
+  }
+
+  private static Object registerSecret(Object value, CallArgs args, Surroundings around) {
+    String action = args.string("validation_action", "error");
+    if (!action.matches("error|warn|ignore")) {
+      throw PyError.failure("\"validation_action\" must be error, warn or ignore.");
+    }
+    if (value instanceof String text && !text.isBlank()) {
+      around.redaction().register(Secret.of(text));
+    } else if (action.equals("error")) {
+      throw PyError.failure("A secret must be a string that is not empty.");
+    }
+    return value;
   }
 
   private static List<Object> documents(String text) {

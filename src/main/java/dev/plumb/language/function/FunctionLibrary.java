@@ -120,6 +120,10 @@ public final class FunctionLibrary {
       around.countItems(list);
       error = CallArgs.of(list.toArray()).error();
     }
+    if (error.isEmpty() && shortName(name).equals("mask_secrets")) {
+      // Its placeholder must not become a secret.
+      return call(Kind.FILTER, name, all, around);
+    }
     return error.orElseGet(() -> derived(all.all(), call(Kind.FILTER, name, all, around), around));
   }
 

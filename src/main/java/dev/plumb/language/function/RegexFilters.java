@@ -54,7 +54,9 @@ public final class RegexFilters {
           switch (args.string("re_type", "python")) {
             case "python" -> escape(text);
             case "posix_basic" -> text.replaceAll("[\\].\\[^$*\\\\]", "\\\\$0");
-            default -> throw PyError.failure("The type must be python or posix_basic.");
+            case "posix_extended" -> text.replaceAll("[\\].\\[^$*+?{}()|\\\\]", "\\\\$0");
+            default ->
+                throw PyError.failure("The type must be python, posix_basic or posix_extended.");
           };
       default -> throw Signatures.unimplemented(name);
     };

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
  * @param traits what the module declares about the task
  * @param loop the items to run it for
  * @param register the variable that stores the result
+ * @param projections the variables that are computed from the result, with their expressions. If
+ *     present, {@code register} is {@link #CURRENT}
  * @param changedWhen expressions that must all be true for the task to count as changed; default:
  *     the module decides
  * @param failedWhen expressions that must all be true for the task to count as failed; default: the
@@ -43,12 +46,16 @@ public record Task(
     Inherited inherited,
     Optional<Loop> loop,
     Optional<String> register,
+    @Canonical.Added Optional<Value.Entries> projections,
     Optional<List<Value>> changedWhen,
     Optional<List<Value>> failedWhen,
     Optional<Retry> retry,
     List<String> listen,
     boolean declaredReadOnly,
     Optional<Include> include) {
+
+  /** The variable through which the expressions of a task reach its results. */
+  public static final String CURRENT = "_task";
 
   /** Creates a task that has only a module and its arguments. */
   public static Task plain(
@@ -71,15 +78,23 @@ public record Task(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         List.of(),
         false,
         Optional.empty());
   }
 
-  /** Returns the names of the variables that the task sets on its host, as written. */
-  public Set<String> variablesSet() {
+  /** Returns the names of the variables that get the result, or are computed from it. */
+  public Set<String> registeredNames() {
     Set<String> names = new LinkedHashSet<>();
     register.ifPresent(names::add);
+    projections.ifPresent(all -> names.addAll(all.map().keySet()));
+    return names;
+  }
+
+  /** Returns the names of the variables that the task sets on its host, as written. */
+  public Set<String> variablesSet() {
+    Set<String> names = registeredNames();
     if (traits.contains(ModuleTrait.SETS_VARIABLES) && args instanceof Value.Entries facts) {
       names.addAll(facts.map().keySet());
     }
@@ -250,6 +265,7 @@ public record Task(
         otherInherited,
         loop,
         register,
+        projections,
         changedWhen,
         failedWhen,
         retry,

@@ -126,7 +126,9 @@ public final class Lint {
     quotes(play.hosts());
     unusedHandlers(play);
     Set<String> registered =
-        play.tasks().stream().flatMap(task -> task.register().stream()).collect(Collectors.toSet());
+        play.tasks().stream()
+            .flatMap(task -> task.registeredNames().stream())
+            .collect(Collectors.toSet());
     play.tasks().forEach(task -> check(task, play, usage, false, registered));
     play.handlers().forEach(task -> check(task, play, usage, true, registered));
   }

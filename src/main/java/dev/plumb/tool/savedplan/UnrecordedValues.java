@@ -48,7 +48,7 @@ final class UnrecordedValues {
   }
 
   void add(Task task) {
-    task.register().ifPresent(unrecordedVariables::add);
+    unrecordedVariables.addAll(task.registeredNames());
     add(task.inherited().vars().map());
     add(task.inherited().params().map());
     for (String name : task.variablesSet()) {

@@ -13,7 +13,7 @@ id=$4
 renew() {
   keys=$(prints "$1") || return
   case $keys in *"$id"*) ;; *) return 0 ;; esac
-  ! unexpired | grep -q "$id\$" || return 0
+  ! usable "$1" | grep -q "$id\$" || return 0
   rm -f "$gpg_home"/pubring.*
   gpg --no-autostart --import "$1" && gpg --no-autostart --import-options merge-only --import "$gpg_home/source" && save "$1"
 }

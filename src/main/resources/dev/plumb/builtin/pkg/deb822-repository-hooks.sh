@@ -1,14 +1,17 @@
-# apt reads the kind of a keyring from its name, so a key in ASCII armor is decoded.
+# apt reads the kind of a keyring from its name, so the key gets the form that the name says.
 
 # runs after host/files/placement-functions.sh
+block='PGP PUBLIC KEY BLOCK'
 fill() {
   temporary || exit 1
   key=$_tmp/key
   if command -v curl >/dev/null; then curl -fsSL -o "$key" -- "$source"; else wget -qO "$key" -- "$source"; fi || exit 1
-  if grep -q '^-----BEGIN PGP' "$key"; then
-    tr -d '\r' <"$key" | sed -n '/^$/,/^[=-]/{/^[^=-]/p}' | base64 -d
-  else
-    cat -- "$key"
-  fi
+  form=binary
+  if grep -q '^-----BEGIN PGP' "$key"; then form=armored; fi
+  case $form:$dest in
+    armored:*.gpg) tr -d '\r' <"$key" | sed -n '/^$/,/^[=-]/{/^[^=-]/p}' | base64 -d ;;
+    binary:*.asc) [ ! -s "$key" ] || printf -- '-----BEGIN %s-----\n\n%s\n-----END %s-----\n' "$block" "$(base64 <"$key")" "$block" ;;
+    *) cat -- "$key" ;;
+  esac
 }
 received() { [ -s "$staged_file" ] || no "there is no key at $source"; }

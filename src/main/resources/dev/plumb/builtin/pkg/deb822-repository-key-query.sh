@@ -1,16 +1,27 @@
 # title: key of the repository at
-# Arguments: the URL and the keyring. Prints both digests if the URL has another key, and "UNKNOWN" if it has none.
+# Arguments: the URL and the possible keyrings. Prints a keyring with both digests if the URL has another key,
+# and with "UNKNOWN" if it has none.
 
-[ -r "$2" ] || exit 0
+url=$1 encoded=
+shift
 download() { if command -v curl >/dev/null; then curl -fsSL -m 10 -- "$1"; else wget -q -O - -t 1 -T 10 -- "$1"; fi; }
-# A variable cannot hold all bytes, and the pipe would hide a failure.
-encoded=$({ { download "$1" 2>/dev/null || echo '!' >&3; } | base64; } 3>&1)
-case $encoded in *!*) echo UNKNOWN; exit 0 ;; esac
+unarmored() { tr -d '\r' | sed -n '/^$/,/^[=-]/{/^[^=-]/p}'; }
 key() { printf '%s\n' "$encoded" | base64 -d; }
-# As the download does, this decodes ASCII armor.
-if key | grep -q '^-----BEGIN PGP'; then encoded=$(key | tr -d '\r' | sed -n '/^$/,/^[=-]/{/^[^=-]/p}'); fi
-stored=$(sha256sum <"$2") offered=$(key | sha256sum)
-[ "$stored" != "$offered" ] || exit 0
-# A page with an error must not replace a key. These bytes begin a public key (RFC 9580, section 4.2).
-first=$(key | od -An -N1 -tx1)
-case $first in *9[89a] | *c6) printf '%.12s %.12s\n' "$stored" "$offered" ;; *) echo UNKNOWN ;; esac
+for keyring do
+  [ -r "$keyring" ] || continue
+  if [ -z "$encoded" ]; then
+    # A variable cannot hold all bytes, and the pipe would hide a failure.
+    encoded=$({ { download "$url" 2>/dev/null || echo '!' >&3; } | base64; } 3>&1)
+    case $encoded in *!*) encoded=AA== ;; esac
+    if key | grep -q '^-----BEGIN PGP'; then encoded=$(key | unarmored); fi
+  fi
+  case $keyring in
+    *.asc) stored=$(unarmored <"$keyring" | base64 -d | sha256sum) ;;
+    *) stored=$(sha256sum <"$keyring") ;;
+  esac
+  offered=$(key | sha256sum)
+  [ "$stored" != "$offered" ] || continue
+  # A page with an error must not replace a key. These bytes begin a public key (RFC 9580, section 4.2).
+  first=$(key | od -An -N1 -tx1)
+  case $first in *9[89a] | *c6) printf '%s %.12s %.12s\n' "$keyring" "$stored" "$offered" ;; *) echo "$keyring UNKNOWN" ;; esac
+done

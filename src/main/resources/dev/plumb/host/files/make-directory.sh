@@ -20,10 +20,13 @@ new_directory() {
     mkdir -- "./$1"
     return
   fi
-  # An interrupted run may have left it.
-  [ ! -d "./.plumb-new.$1" ] || rmdir -- "./.plumb-new.$1" || return
-  mkdir -- "./.plumb-new.$1" || return
-  ( into ".plumb-new.$1" && vacant && made && chmod u+rx /proc/self/cwd ) && mv -T -- "./.plumb-new.$1" "./$1" && return
+  # Another host that is this machine may be creating it. What stays for two seconds is of an interrupted run.
+  for attempt in 1 2 3 4; do
+    ! mkdir -- "./.plumb-new.$1" || break
+    [ -d "./.plumb-new.$1" ] && [ ! -e "./$1" ] && [ $attempt != 4 ] || return 1
+    if [ $attempt = 3 ]; then rmdir -- "./.plumb-new.$1" || return; else sleep 1; fi
+  done
+  [ ! -e "./$1" ] && ( into ".plumb-new.$1" && vacant && made && chmod u+rx /proc/self/cwd ) && mv -T -- "./.plumb-new.$1" "./$1" && return
   rmdir -- "./.plumb-new.$1"
   return 1
 }

@@ -236,16 +236,30 @@ class RepositoryModulesTest {
   }
 
   @Test
+  void writesNoEntryThatAptCannotRead() {
+    Deb822RepositoryModule.State none = new Deb822RepositoryModule.State("", "", false);
+
+    repository
+        .plan("repo: deb [a=b c=d] http://a stable", Map.of())
+        .isBlocked("Invalid repository");
+    repository.plan("repo: deb http://a ./ main", Map.of()).isBlocked("Invalid repository");
+    repository.plan("repo: deb http://a b", Map.of(MAIN, "deb http://a b\n")).isInSync();
+    deb822.plan("{name: a, uris: 'http://a', suites: b}", none).isBlocked("Invalid repository");
+    assertThat(AptEntries.mistakeIn("deb cdrom:[Debian 12 DVD]/ bookworm main")).isEmpty();
+    assertThat(AptEntries.mistakeIn("deb [a=b] http://a /")).isEmpty();
+  }
+
+  @Test
   void writesTheKeyOfARepository() {
     deb822
         .plan(
-            "{name: x, uris: u, suites: s, signed_by: \"-----BEGIN PGP PUBLIC KEY BLOCK-----\\n"
+            "{name: x, uris: u, suites: s/, signed_by: \"-----BEGIN PGP PUBLIC KEY BLOCK-----\\n"
                 + "ab\"}",
             new Deb822RepositoryModule.State(
                 """
                 X-Repolib-Name: x
                 Signed-By: /etc/apt/keyrings/x.asc
-                Suites: s
+                Suites: s/
                 Types: deb
                 URIs: u
                 """,

@@ -9,17 +9,22 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads a file of the host into a variable. */
 public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile> {
 
   record Spec(
-      @Arg(doc = "The file to read.", example = "/etc/hosts", aliases = "path") RemotePath src) {}
+      @Arg(doc = "The file to read.", example = "/etc/hosts", aliases = "path") RemotePath src,
+      @Canonical.Added
+          @Arg(doc = "Whether to encode the content in Base64 (default: true).", example = "false")
+          Optional<Boolean> armor) {}
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -54,11 +59,13 @@ public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile>
 
   @Override
   public Map<String, Value> result(Spec spec, TextFile file, List<Exec> ran) {
+    boolean armor = spec.armor().orElse(true);
     return Map.of(
         "content",
-        Value.text(Base64.getEncoder().encodeToString(file.content().toArray())),
+        Value.text(
+            armor ? Base64.getEncoder().encodeToString(file.content().toArray()) : file.text()),
         "encoding",
-        Value.text("base64"),
+        Value.text(armor ? "base64" : "utf-8"),
         "source",
         Value.text(spec.src().value()));
   }

@@ -25,7 +25,8 @@ record IncludeArgs(DeferredInclude.Kind kind, Fields fields, String key) {
   static final String EXTENSIONS = "extensions";
 
   /** The arguments that are true or false, which is needed before the run. */
-  static final Set<String> FLAGS = Set.of("public", "rolespec_validate", "allow_duplicates");
+  static final Set<String> FLAGS =
+      Set.of("public", "rolespec_validate", "allow_duplicates", "rescuable");
 
   private static final Set<String> LISTS = Set.of(IGNORED, EXTENSIONS);
 

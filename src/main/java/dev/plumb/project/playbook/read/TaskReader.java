@@ -115,7 +115,9 @@ final class TaskReader {
             && changedWhen.get().equals(List.of(Value.bool(false)));
     Optional<Value> name = fields.text("name");
     Optional<Loop> loop = loop(fields);
-    Optional<String> register = fields.variable("register");
+    Optional<Value.Entries> projections = RegisterMapping.read(fields);
+    Optional<String> register =
+        projections.isPresent() ? Optional.of(Task.CURRENT) : fields.variable("register");
     Optional<List<Value>> failedWhen = conditions(fields, "failed_when");
     Optional<Retry> retry = retry(fields);
     List<String> listen = topics(fields, own);
@@ -139,6 +141,7 @@ final class TaskReader {
                   own.inherited(),
                   loop,
                   register,
+                  projections,
                   changedWhen,
                   failedWhen,
                   retry,
@@ -184,7 +187,14 @@ final class TaskReader {
     return Stream.concat(
             around.collections().stream().map(each -> each + "." + key), Stream.of(key))
         .filter(name -> loading.modules().find(name).isPresent())
-        .findFirst();
+        .findFirst()
+        .or(() -> mysqlModule(key).filter(loading.modules().names()::contains));
+  }
+
+  /** The modules for MariaDB are copies of those for MySQL, with the same arguments. */
+  private static Optional<String> mysqlModule(String key) {
+    String prefix = "^(ansible\\.mariadb\\.)?mariadb_";
+    return Optional.of(key.replaceFirst(prefix, "mysql_")).filter(name -> !name.equals(key));
   }
 
   /**

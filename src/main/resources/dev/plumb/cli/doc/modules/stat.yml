@@ -5,7 +5,7 @@ returns:
   stat.mode, stat.rusr, stat.wusr, stat.xusr, stat.rgrp, stat.wgrp, stat.xgrp, stat.roth, stat.woth, stat.xoth, stat.isuid, stat.isgid: Its mode, and each bit of it.
   stat.readable, stat.writeable, stat.executable: What the user of the task may do with it.
   stat.uid, stat.gid, stat.pw_name, stat.gr_name: Its owner and group.
-  stat.size, stat.blocks, stat.block_size, stat.inode, stat.dev, stat.device_type, stat.nlink: What the file system reports.
+  stat.size, stat.blocks, stat.block_size, stat.disk_usage_bytes, stat.inode, stat.dev, stat.device_type, stat.nlink: What the file system reports.
   stat.atime, stat.mtime, stat.ctime: Its times, in seconds since 1970.
   stat.lnk_target, stat.lnk_source: "Of a link: its target as stored, and as an absolute path."
   stat.checksum: The digest of a readable file.
