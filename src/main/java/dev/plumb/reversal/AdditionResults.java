@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -93,8 +94,13 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
     host.count(Status.CHANGED, Excuse.NONE);
   }
 
-  /** Returns the advice for the drift of all hosts, with the line that would keep it. */
-  static Diagnostic advice(List<Candidate> drift, UnaryOperator<String> masked) {
+  /**
+   * Returns the advice for the drift of all hosts, with the line that would keep it.
+   *
+   * @param arguments those of a command for the same playbooks and hosts
+   */
+  static Diagnostic advice(
+      List<Candidate> drift, Supplier<String> arguments, UnaryOperator<String> masked) {
     List<String> names =
         drift.stream()
             .map(each -> each.addition().orElseThrow().exception())
@@ -109,7 +115,13 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
         "\"plumb prune\" removes them. To keep one, declare it, or name it in "
             + Places.VARIABLE
             + ":\n    except: "
-            + Places.asList(names));
+            + Places.asList(names)
+            + Leavers.command(List.of(drift), arguments)
+                .map(masked)
+                .map(
+                    "\nTo remove them with the accounts that the project has dropped:\n    "
+                        ::concat)
+                .orElse(""));
   }
 
   private TaskResult result(

@@ -84,7 +84,7 @@ public final class Aftercare implements RunFollower {
               Optional<String> suggestion = additions.suggestion(found);
               TaskContext context = run.shared().tasks();
               if (context.mode().check()) {
-                publishDrift(run, additions, found);
+                publishDrift(run, additions, project, found);
               }
               LeftoverSearch.publish(
                   found,
@@ -127,7 +127,10 @@ public final class Aftercare implements RunFollower {
 
   /** Takes the drift out of the lists. */
   private static void publishDrift(
-      EngineRun run, AdditionSearch additions, SortedMap<HostName, List<Candidate>> found) {
+      EngineRun run,
+      AdditionSearch additions,
+      ProjectScope project,
+      SortedMap<HostName, List<Candidate>> found) {
     EventPublisher events = run.shared().tasks().events();
     Map<HostName, List<Candidate>> drift = new TreeMap<>();
     found.forEach(
@@ -155,7 +158,7 @@ public final class Aftercare implements RunFollower {
       // Reports print results once the next task begins, and these belong before the advice.
       events.publish(
           new Event.TaskStarted(Leftover.KEPT_TASK, Places.VARIABLE, additions.placeOf(first)));
-      events.warn(AdditionResults.advice(all, events::withoutSecrets));
+      events.warn(AdditionResults.advice(all, project.arguments(), events::withoutSecrets));
     }
   }
 

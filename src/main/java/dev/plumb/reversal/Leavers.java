@@ -44,7 +44,12 @@ final class Leavers {
         found.stream()
             .flatMap(List::stream)
             .filter(each -> isAccount(each) && !each.isForeign() && !each.now().isAbsent())
-            .filter(each -> each.reasons().equals(List.of(KeepRule.ONLY_BY_NAME.because())))
+            .filter(
+                each ->
+                    each.reasons().stream()
+                        .distinct()
+                        .toList()
+                        .equals(List.of(KeepRule.ONLY_BY_NAME.because())))
             .map(each -> " --also " + ShellQuote.word("user " + each.now().name()))
             .distinct()
             .collect(Collectors.joining());

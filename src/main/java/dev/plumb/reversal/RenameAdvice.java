@@ -81,9 +81,7 @@ final class RenameAdvice {
               .filter(ended::containsKey)
               .findFirst()
               .map(ended::get)
-              .filter(
-                  task ->
-                      !Replacement.mayHaveLostItem(use, host) || host.differences().differs(task))
+              .filter(task -> !mayHaveLostItem(use, host) || host.differences().differs(task))
               .ifPresent(
                   task ->
                       byTask
@@ -102,6 +100,14 @@ final class RenameAdvice {
                         .formatted(
                             Samples.of(List.copyOf(each.getValue())), project.arguments().get())))
         .toList();
+  }
+
+  /**
+   * Returns whether a loop may merely be shorter now, and so replace nothing. A pending handler
+   * shows that an apply has failed, perhaps after it had written the successor.
+   */
+  private static boolean mayHaveLostItem(TaskUse use, HostRun host) {
+    return !use.marks().isEmpty() && !host.handlers().hasPendingHandler();
   }
 
   private static List<Candidate> leftovers(EngineRun run, HostRun host) {

@@ -19,6 +19,7 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Samples;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -124,9 +125,13 @@ final class Renames implements Preludes.Work {
   }
 
   private List<Begun> unreplaced(HostRun host) {
-    boolean hasEndedEarly = host.isFailed() || run.hasStopped(host.name());
+    // After a run without trouble, a unit that does not run is meant to be so.
+    boolean mustRun =
+        host.isFailed()
+            || run.hasStopped(host.name())
+            || !run.outages().remaining(host.name()).isEmpty();
     return begun.getOrDefault(host.name(), List.of()).stream()
-        .filter(each -> !each.replacement().isInPlace(host, hasEndedEarly))
+        .filter(each -> !each.replacement().isInPlace(host, mustRun))
         .toList();
   }
 
@@ -226,7 +231,7 @@ final class Renames implements Preludes.Work {
 
   /**
    * Brings the leftovers back that a host has lost without getting their successors, unless the run
-   * is undone there. The host is then as after an apply without a prune.
+   * is undone there. All other changes stay.
    */
   void takeBackUnfinished(Predicate<HostRun> isUndone) {
     for (HostRun host : run.shared().hosts().all()) {
@@ -242,8 +247,15 @@ final class Renames implements Preludes.Work {
       if (!host.isUnreachable() && !context.interruption().isRequested() && bringBack(host, open)) {
         warn(
             "Leftover restored",
-            "On %s, the task that replaces a leftover has not finished, so plumb has brought the leftover back. Correct the cause, and apply with --prune again."
-                .formatted(host.name()));
+            "On %s, what replaces %s is missing or does not run, so plumb has taken the rename back. Correct the cause, and apply with --prune again."
+                .formatted(
+                    host.name(),
+                    Samples.of(
+                        open.stream()
+                            .flatMap(each -> each.replacement().leftovers().stream())
+                            .filter(each -> each.now().isPath())
+                            .map(each -> each.entry().shownName())
+                            .toList())));
         if (!host.isFailed() && !run.hasStopped(host.name())) {
           // The prune after the apply would remove it again.
           host.count(Status.REFUSED, Excuse.NONE);
@@ -272,7 +284,9 @@ final class Renames implements Preludes.Work {
                 .flatMap(each -> each.replacement().leftovers().stream())
                 .map(Candidate::now)
                 .filter(thing -> !thing.isAbsent())
-                .toList());
+                .toList(),
+            // The successors that have come would collide with them.
+            item -> open.stream().anyMatch(each -> each.replacement().takesBack(item)));
     for (Begun each : open) {
       each.removal()
           .work()

@@ -14,6 +14,7 @@ import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.restore.PathThings;
+import dev.plumb.restore.Restoration;
 import dev.plumb.restore.Thing;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -94,6 +95,20 @@ record Replacement(
     }
   }
 
+  /**
+   * Returns whether an item of the undo takes back a successor that the run has written or started.
+   */
+  boolean takesBack(Restoration item) {
+    return successors.stream()
+        .anyMatch(
+            each ->
+                item instanceof Restoration.OfThing(Thing unit, _)
+                    ? Dependencies.UNIT_STATES.contains(unit.kind())
+                        && hasUnit()
+                        && stem(unit.name()).equals(stem(RemotePath.of(each.path()).name()))
+                    : each.isNew() && item.describe().equals(each.path()));
+  }
+
   boolean hasUnit() {
     return leftovers.stream()
         .anyMatch(each -> Dependencies.UNIT_STATES.contains(each.now().kind()));
@@ -147,11 +162,14 @@ record Replacement(
                 .toList();
         List<HostDifferences.Declared> added =
             beside.stream().filter(HostDifferences.Declared::isNew).toList();
-        List<HostDifferences.Declared> possible =
-            added.isEmpty() && !mayHaveLostItem(use, checked) ? beside : added;
-        // Among several uses of a role, the record does not show which one has made it.
+        List<HostDifferences.Declared> possible = added.isEmpty() ? beside : added;
+        // Among several uses of a role, the record does not show which one has made it. Nor does it
+        // show
+        // which item of a loop replaces it, so all of them count.
         if (possible.stream().map(each -> use(each.task())).distinct().count() == 1) {
-          tasks.computeIfAbsent(group(leftover), _ -> new ArrayList<>()).add(possible.getFirst());
+          tasks
+              .computeIfAbsent(group(leftover), _ -> new ArrayList<>())
+              .addAll(possible.stream().distinct().toList());
         }
       }
     }
@@ -180,14 +198,6 @@ record Replacement(
         checked.handlers().hasPendingHandler()
             || successors.stream().anyMatch(HostDifferences.Declared::isNew),
         new ArrayList<>());
-  }
-
-  /**
-   * Returns whether a loop may merely be shorter now, and so replace nothing. A pending handler
-   * shows that an apply has failed, perhaps after it had written the successor.
-   */
-  static boolean mayHaveLostItem(TaskUse use, HostRun host) {
-    return !use.marks().isEmpty() && !host.handlers().hasPendingHandler();
   }
 
   private static String directory(String path) {

@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -354,10 +355,10 @@ final class UndoPlan {
   }
 
   /**
-   * Leaves out all but some things, and the record's lines. Returns whether it can restore each of
-   * them.
+   * Leaves out the record's lines, and all but some things and further items. Returns whether it
+   * can restore each of the things.
    */
-  boolean keepOnly(List<Thing> things) {
+  boolean keepOnly(List<Thing> things, Predicate<Restoration> further) {
     dropRestarts();
     Set<String> names =
         things.stream()
@@ -365,7 +366,9 @@ final class UndoPlan {
             .collect(Collectors.toSet());
     work.forEach(
         each -> {
-          each.calls().removeIf(call -> !names.contains(call.item().describe()));
+          each.calls()
+              .removeIf(
+                  call -> !names.contains(call.item().describe()) && !further.test(call.item()));
           each.recordLines().clear();
         });
     return work.stream()

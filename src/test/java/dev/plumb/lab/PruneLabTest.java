@@ -82,9 +82,10 @@ class PruneLabTest {
         server("prune-store", program)
             .replace("  - {name: service", "  - command: 'false'\n  - {name: service"));
     assertThat(plumb(3, "apply", "--prune")).contains("Leftover restored");
-    assertThat(on(state + "; rm prune-store.service"))
-        .startsWith("active\ninactive")
-        .endsWith("multi-user.target.wants/prune-shop.service");
+    assertThat(on(state)).isEqualTo(before);
+    declare("null", server("prune-store", "sh -c 'sleep 2; exit 1'"));
+    assertThat(plumb(6, "apply", "--prune")).contains("Leftover restored");
+    assertThat(on("systemctl reset-failed; " + state)).isEqualTo(before);
 
     declare("null", server("prune-store", program));
     plumb(0, "apply", "--safe", "--prune", "--keep-undo", "1");
@@ -93,6 +94,37 @@ class PruneLabTest {
             "inactive\nactive\nprune-store.service multi-user.target.wants/prune-store.service");
     LabHosts.plumb("undo", "last", "--limit", HOST).endedWith(0);
     assertThat(on(state)).isEqualTo(before);
+  }
+
+  @Test
+  void renamesTheUnitsOfALoopTogether() throws IOException {
+    String tasks =
+        """
+        tasks:
+          - name: units
+            copy:
+              dest: /etc/systemd/system/prune-${item.name}.service
+              content: "[Service]\\nExecStart=${item.program!'systemd-socket-activate'} --accept --listen=127.0.0.1:${item.port} true\\n"
+            loop: &units [%s]
+          - command: "%s"
+          - {name: services, systemd: {name: "prune-${item.name}", state: started, daemon_reload: true}, loop: *units}
+        """;
+    String running =
+        "systemctl reset-failed; systemctl list-units --plain --no-legend 'prune-*' | cut -d' ' -f1 | xargs";
+    String renamed = "{name: a2, port: 8473}, {name: b2, port: 8474%s}";
+    declare("null", tasks.formatted("{name: a, port: 8473}, {name: b, port: 8474}", "true"));
+    plumb(0, "apply");
+
+    declare("null", tasks.formatted(renamed.formatted(", program: 'false'"), "true"));
+    assertThat(plumb(3, "apply", "--prune")).contains("Leftover restored");
+    assertThat(on(running)).isEqualTo("prune-a.service prune-b.service");
+
+    // This leaves the new files beside the running old units.
+    declare("null", tasks.formatted(renamed.formatted(""), "false"));
+    plumb(3, "apply");
+    declare("null", tasks.formatted(renamed.formatted(""), "true"));
+    plumb(0, "apply", "--prune");
+    assertThat(on(running)).isEqualTo("prune-a2.service prune-b2.service");
   }
 
   @Test
@@ -125,6 +157,8 @@ class PruneLabTest {
     plumb(0, "apply");
     declare("null", "tasks: [{file: {path: /srv/prune, state: directory}}]");
     assertThat(plumb(2, "check")).contains("--prune --also 'user pruned'");
+    assertThat(plumb(2, "check", "-e", "{plumb_exclusive: {accounts: true, except: [deploy]}}"))
+        .contains("--prune --also 'user pruned'");
 
     assertThat(plumb(0, "apply", "--prune", "--also", "user pruned"))
         .contains("plumb removes no home")
