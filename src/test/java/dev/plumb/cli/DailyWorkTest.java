@@ -132,17 +132,15 @@ class DailyWorkTest {
     plumb("apply");
 
     assertThat(plumb("runs")).isZero();
-    assertThat(output.lines().map(line -> line.substring(22).replaceFirst(" --.*  #", " ... #")))
-        .containsExactly(
-            "done          apply site.yml ... # no change, by %s, commit %s+"
-                .formatted(user, commit),
-            "done          apply site.yml ... # 1 change on 1 host, by %s, commit %s"
-                .formatted(user, commit));
+    assertThat(output.lines().map(line -> line.substring(22)))
+        .hasSize(2)
+        .allMatch(line -> line.startsWith("done          apply site.yml") && !line.contains("#"));
 
     assertThat(plumb("runs", true)).isZero();
     List<String> table = output.lines().toList();
     assertThat(table.getFirst().split(" {2,}", -1))
         .containsExactly("ID", "RESULT", "CHANGES", "BY", "COMMIT", "COMMAND");
+    assertThat(table.get(1)).contains("no change", commit + "+");
     assertThat(table.get(2).split(" {2,}", -1))
         .endsWith("done", "1 change on 1 host", user, commit, "apply site.yml");
   }

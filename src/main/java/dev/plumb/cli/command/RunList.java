@@ -51,29 +51,14 @@ final class RunList {
     return rows.stream().map(row -> format.formatted(row.toArray())).toList();
   }
 
-  /**
-   * Returns lines for programs. Scripts read the released columns and run the command, so all else
-   * is a comment behind it.
-   */
+  /** Returns the released columns, which scripts parse up to the end of the line. */
   static List<String> plain(List<RecordedRun> runs) {
     return runs.stream()
         .map(
             run ->
-                "%-20s  %-12s  %s%s"
-                    .formatted(
-                        run.id(), ending(run), ShellQuote.arguments(run.command()), comment(run)))
+                "%-20s  %-12s  %s"
+                    .formatted(run.id(), ending(run), ShellQuote.arguments(run.command())))
         .toList();
-  }
-
-  private static String comment(RecordedRun run) {
-    List<String> parts =
-        Stream.of(
-                changes(run),
-                run.user().isEmpty() ? "" : "by " + run.user(),
-                run.commit().isEmpty() ? "" : "commit " + commit(run))
-            .filter(part -> !part.isEmpty())
-            .toList();
-    return parts.isEmpty() ? "" : "  # " + Redaction.withoutControls(String.join(", ", parts));
   }
 
   private static String commit(RecordedRun run) {

@@ -97,7 +97,7 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     if (ids.size() > runs.size() + refused) {
       out.println("and " + (ids.size() - runs.size() - refused) + " earlier runs: --all");
     }
-    List<String> repeated = Repetitions.find(runs);
+    List<String> repeated = Repetitions.find(runs, environment.terminals().out());
     if (!repeated.isEmpty()) {
       out.println();
       repeated.forEach(out::println);

@@ -20,8 +20,9 @@ public final class Repetitions {
    * Returns a line for each such task.
    *
    * @param runs the latest first
+   * @param isForPeople false keeps the word that released scripts look for
    */
-  public static List<String> find(List<RecordedRun> runs) {
+  public static List<String> find(List<RecordedRun> runs, boolean isForPeople) {
     List<RecordedRun> applies = runs.stream().filter(run -> !run.isCheck()).toList();
     List<RecordedRun> applied =
         applies.stream()
@@ -43,7 +44,7 @@ public final class Repetitions {
       } else if (changed
           .subList(changed.indexOf(true), changed.lastIndexOf(true))
           .contains(false)) {
-        lines.add(task + ": changed again after it was in sync");
+        lines.add(task + (isForPeople ? ": changed again after it was in sync" : ": flaps"));
       }
     }
     return lines;
