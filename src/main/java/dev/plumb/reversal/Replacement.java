@@ -163,9 +163,8 @@ record Replacement(
         List<HostDifferences.Declared> added =
             beside.stream().filter(HostDifferences.Declared::isNew).toList();
         List<HostDifferences.Declared> possible = added.isEmpty() ? beside : added;
-        // Among several uses of a role, the record does not show which one has made it. Nor does it
-        // show
-        // which item of a loop replaces it, so all of them count.
+        // Among several uses of a role, the record does not show which one has made it.
+        // Nor does it show which item of a loop replaces it, so all of them count.
         if (possible.stream().map(each -> use(each.task())).distinct().count() == 1) {
           tasks
               .computeIfAbsent(group(leftover), _ -> new ArrayList<>())
