@@ -64,11 +64,26 @@ def docker_time(text: str) -> float:
     return datetime.fromisoformat(text[:19] + "+00:00").timestamp()
 
 
-def keeps_failing(crashes: list[float], now: float) -> bool:
-    """Returns whether the next crash is due: a service has recovered once it has lasted twice as long as between its last ones."""
+def keeps_failing(crashes: list[float], starts: list[float], now: float) -> bool:
+    """Returns whether the next crash is due: a service has recovered once it has run twice as long as between its last ones.
+
+    The time counts from the first start after the last crash, because a restart can take longer than the run itself.
+    """
     pause = max((later - earlier for earlier, later in pairwise(sorted(crashes)[-3:])), default=RECENT)
     is_series = pause < (900 if len(crashes) > 2 else 75)
-    return is_series and now - max(crashes) < max(2 * pause, 20)
+    started = min((start for start in starts if start >= max(crashes)), default=now)
+    return is_series and now - started < max(2 * pause, 20)
+
+
+def scheduler_starts(entries: list[tuple[float, str]], name: str) -> list[float]:
+    return [moment for moment, text in entries if re.match(re.escape(name) + r"\.\w+\.\d+ is TASK_RUNNING", text)]
+
+
+def swarm_starts(tasks: list[dict[str, Any]]) -> list[float]:
+    """Returns when the tasks began to run. One that has ended has only the time of its end and that of its creation."""
+    running = [task["Status"]["Timestamp"] for task in tasks if task["Status"]["State"] == "running"]
+    ended = [task["CreatedAt"] for task in tasks if task["Status"]["State"] == "shutdown"]
+    return [docker_time(text) for text in running + ended]
 
 
 def scheduler_crashes(entries: list[tuple[float, str]]) -> dict[str, list[float]]:
@@ -162,11 +177,11 @@ class Host:
             self.add("service", f"the service {unit} is {self.services[unit]}")
         return self.services[unit] == "active"
 
-    def count_crashes(self, kind: str, name: str, times: list[float], command: str) -> None:
+    def count_crashes(self, kind: str, name: str, times: list[float], starts: list[float], command: str) -> None:
         now = time.time()
         if recent := [moment for moment in times if now - moment < RECENT]:
             self.crashes[name] = len(recent)
-            if keeps_failing(recent, now):
+            if keeps_failing(recent, starts, now):
                 self.add(kind, f"{name} keeps failing: it has ended {len(recent)} times within an hour. To see why, run there: {command}")
 
     def read_restarts(self) -> None:
@@ -177,7 +192,9 @@ class Host:
         for unit, count in self.restarts.items():
             if count:
                 entries = journal(f"MESSAGE_ID={RESTART_SCHEDULED}", f"UNIT={unit}.service")[-count:]
-                self.count_crashes("crashes", unit, [moment for moment, _ in entries], f"journalctl -u {unit} -n 50")
+                times = [moment for moment, _ in entries]
+                # systemd logs a restart as it begins, so its wait is over by then.
+                self.count_crashes("crashes", unit, times, times, f"journalctl -u {unit} -n 50")
 
     def take_role(self, name: str, role: str, works: bool) -> None:
         self.roles[name] = role
@@ -230,9 +247,10 @@ class Host:
         if ended.returncode:
             self.add("scheduler", *("scheduler: " + line for line in ended.stdout.splitlines() or ["its state is unreadable"]))
         declared = {service["name"] for service in json.loads(Path(self.settings["scheduler_config"]).read_bytes())["services"]}
-        for name, times in scheduler_crashes(journal("--unit=mesos-scheduler.service")).items():
+        entries = journal("--unit=mesos-scheduler.service")
+        for name, times in scheduler_crashes(entries).items():
             if name in declared:
-                self.count_crashes("workload", f"the service {name}", times, "journalctl -u mesos-scheduler -n 50")
+                self.count_crashes("workload", f"the service {name}", times, scheduler_starts(entries, name), "journalctl -u mesos-scheduler -n 50")
 
     def read_docker(self) -> None:
         if self.in_swarm:
@@ -281,14 +299,17 @@ class Host:
             command = f"docker service ps --no-trunc {name}"
             running = sum(task["Status"]["State"] == task["DesiredState"] == "running" for task in own)
             wanted = mode["Replicated"]["Replicas"] if "Replicated" in mode else sum(task["DesiredState"] in ("ready", "running") for task in own)
+            starts = swarm_starts(own)
             if service["Spec"]["TaskTemplate"].get("RestartPolicy", {}).get("Condition", "any") != "any":
                 # Such a service may have done its work.
-                own = [task for task in own if task["Status"]["State"] != "complete"]
-                running += sum(task["ServiceID"] == service["ID"] and task["Status"]["State"] == "complete" for task in tasks)
+                done = [task for task in own if task["Status"]["State"] == "complete"]
+                own = [task for task in own if task not in done]
+                running += len(done)
+                starts += [docker_time(task["Status"]["Timestamp"]) for task in done]
             if running < wanted:
                 self.add("workload", f"the service {name} has {running} of {wanted} containers. To see why, run there: {command}")
             ends = [docker_time(task["Status"]["Timestamp"]) for task in own if task["Status"]["State"] in ("failed", "complete", "rejected")]
-            self.count_crashes("workload", f"the service {name}", [end for end in ends if end > docker_time(service["UpdatedAt"])], command)
+            self.count_crashes("workload", f"the service {name}", [end for end in ends if end > docker_time(service["UpdatedAt"])], starts, command)
 
     def read_proxy(self) -> None:
         scheme, port = "https" if self.settings["proxy_pem"] else "http", self.settings["proxy_port"]
