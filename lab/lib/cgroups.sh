@@ -19,7 +19,7 @@ make_cgroup() {
   local top=$1 type=$2 parts part dir=$1 controller
   IFS=/ read -r -a parts <<<"$3"
   for part in "${parts[@]}"; do
-    if [[ $type == cgroup2 ]]; then
+    if [[ $type == cgroup2 ]] && { [[ $dir != "$top" ]] || vacate_top "$top"; }; then
       # One at a time: a controller that cannot be handed down must not keep the others from it.
       for controller in $(<"$dir/cgroup.controllers"); do
         { echo "+$controller" >"$dir/cgroup.subtree_control"; } 2>/dev/null || true
@@ -33,6 +33,24 @@ make_cgroup() {
     fi
     dir=$dir/$part
   done
+}
+
+# In a container, the top is an ordinary group, and has the container's processes. With them it can hand down only cpu and
+# pids, after which no group below it takes a process. So they move to a child, as for docker in docker. Returns 1 if some stay.
+vacate_top() {
+  local top=$1 tries processes process
+  # The real root has no type.
+  [[ -e $top/cgroup.type && -n $(<"$top/cgroup.controllers") ]] || return 0
+  # A process can fork before it is moved.
+  for ((tries = 0; tries < 20; tries++)); do
+    mapfile -t processes <"$top/cgroup.procs"
+    ((${#processes[@]})) || return 0
+    mkdir -p "$top/init"
+    for process in "${processes[@]}"; do
+      { echo "$process" >"$top/init/cgroup.procs"; } 2>/dev/null || true
+    done
+  done
+  return 1
 }
 
 # The processes in the lab's group PATH and below, or in all of the lab's groups.

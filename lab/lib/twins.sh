@@ -143,7 +143,7 @@ make_state() { # STATE COMMIT REVISION
   shut_twins_down
   for host in "${twin_hosts[@]}"; do
     mkdir -p "$state/$host"
-    mv "$lab_dir/hosts/$host"/{upper,docker} "$state/$host"
+    mv "$lab_dir/hosts/$host"/{upper,docker,containerd} "$state/$host"
   done
   if [[ ! -e $shared/notes ]]; then
     boot_state "$state"
