@@ -128,7 +128,7 @@ runs:
         fi
         command -v plumb >/dev/null || refuse "plumb is not installed. Set the inputs repository and revision, or archive."
         [ ! -e "${PLUMB_INPUT_REQUIREMENTS-}" ] || ansible-galaxy install -r "$PLUMB_INPUT_REQUIREMENTS" || refuse "ansible-galaxy cannot install the requirements."
-        trap 'rm -f "$RUNNER_TEMP"/plumb-{key,vault}' EXIT
+        trap 'rm -f "$RUNNER_TEMP"/plumb-{key,vault,variables}' EXIT
         _login=() _vault=()
         if [ -n "$PLUMB_INPUT_KEY" ]; then
           (umask 077 && printf '%s\n' "$PLUMB_INPUT_KEY" >"$RUNNER_TEMP/plumb-key")
@@ -167,7 +167,12 @@ runs:
         if [[ ${_words[0]} == test && " ${_words[*]} " == *' --base'[\ =]* ]]; then
           _words+=("${_reports[@]}")
           # Twins are containers, which only root can make.
-          [ "$EUID" = 0 ] || _program=(sudo --preserve-env env "PATH=$PATH:/usr/sbin:/sbin" plumb)
+          if [ "$EUID" != 0 ]; then
+            # sudo-rs ignores --preserve-env, and sudo logs its arguments, so the job's variables pass through a file.
+            (umask 077 && env -0 -u USER -u LOGNAME -u SUDO_USER -u SUDO_UID -u SUDO_GID "PATH=$PATH:/usr/sbin:/sbin" >"$RUNNER_TEMP/plumb-variables")
+            # shellcheck disable=SC2016 # for root's shell
+            _program=(sudo bash -c 'while IFS= read -rd "" _each; do export -- "$_each" 2>/dev/null; done <"$0"; exec plumb "$@"' "$RUNNER_TEMP/plumb-variables")
+          fi
         fi
         "${_program[@]}" "${_words[@]}"
         _status=$?

@@ -34,7 +34,7 @@ permissions:
 jobs:
   twins:
     if: github.event_name == 'pull_request'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
         with:
@@ -53,7 +53,7 @@ jobs:
     if: >-
       github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository &&
       github.event.pull_request.user.login != 'dependabot[bot]'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment: plan
     steps:
       - uses: actions/checkout@v7
@@ -77,7 +77,7 @@ jobs:
 
   deploy:
     if: github.event_name == 'push' || inputs.command == 'deploy'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment: production
     permissions:
       actions: read
@@ -136,7 +136,7 @@ jobs:
 
   approve:
     if: inputs.command == 'approve'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment: production
     permissions:
       actions: read
@@ -166,7 +166,7 @@ jobs:
 
   drift:
     if: github.event_name == 'schedule'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment: production
     steps:
       - uses: actions/checkout@v7
@@ -185,7 +185,7 @@ jobs:
 
   manual:
     if: startsWith(inputs.command, 'prune') || startsWith(inputs.command, 'undo')
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment: production
     concurrency: plumb
     steps:

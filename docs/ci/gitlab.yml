@@ -52,12 +52,13 @@ twins:
     expose_as: twins
     paths: [twins.md]
 
+# Without "|| exit $?", older runners turn each status into 1.
 plan:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
   environment: {name: plan, action: verify}
   script:
-    - plumb plan site.yml --validate -o site.plan $_login --report markdown=plan.md --report gitlab=quality.json --report junit=junit.xml
+    - plumb plan site.yml --validate -o site.plan $_login --report markdown=plan.md --report gitlab=quality.json --report junit=junit.xml || exit $?
   allow_failure:
     exit_codes: 2
   artifacts:
@@ -91,7 +92,7 @@ deploy:
         done
       done
     - plumb plan site.yml --validate -o site.plan $_login --report markdown=plan.md || [ $? = 2 ]
-    - plumb apply --plan site.plan --reviewed .reviewed --allow-declared --safe $_login
+    - plumb apply --plan site.plan --reviewed .reviewed --allow-declared --safe $_login || exit $?
   allow_failure:
     exit_codes: 6
   artifacts:
