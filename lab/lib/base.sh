@@ -2,7 +2,12 @@
 # The base: the file system that all hosts start from. Built once, kept, and shared by all labs, which only read it. Each
 # release and each recipe has its own base, so that labs of different checkouts do not rebuild each other's.
 
-base_dir=''
+# shellcheck source=image-base.sh
+source "$(dirname "${BASH_SOURCE[0]}")/image-base.sh"
+# shellcheck source=package-sources.sh
+source "$(dirname "${BASH_SOURCE[0]}")/package-sources.sh"
+
+base_dir='' base_name=''
 # Another checkout, or the next test, is likely to need a base that was used as recently as this.
 readonly days_to_keep_a_base=7
 
@@ -11,20 +16,39 @@ has_hosts() {
 }
 
 # Hosts hold their user's work, so only `reset` and `down` remove them.
-choose_release() { # RELEASE, or nothing for the one that the lab has
+choose_release() { # RELEASE, or nothing for the wanted image, or else for what the lab has
   load_release
-  if [[ -n $1 && $1 != "$release" ]]; then
-    ! has_hosts || fail $exit_usage "this lab's hosts run Debian $release. To replace them all: $lab_command reset --release $1" \
-      "To keep them, make another lab: plumb lab --name NAME up --release $1"
-    use_release "$1"
-  fi
   echo "$release" | write_file "$lab_dir/release" 600
+  load_image
+  local option
+  if [[ -n $wanted_image && $wanted_image != "$image" ]]; then
+    option="--image $wanted_image"
+  elif [[ -n $1 && $1 != "$release" ]]; then
+    option="--release $1"
+  else
+    return 0
+  fi
+  ! has_hosts || fail $exit_usage "this lab's hosts run $(system_name). To replace them all: $lab_command reset $option" \
+    "To keep them, make another lab: plumb lab --name NAME up $option"
+  if [[ -n $wanted_image ]]; then
+    use_image "$wanted_image"
+  else
+    use_release "$1"
+    image=''
+    echo "$release" | write_file "$lab_dir/release" 600
+    rm -f "$lab_dir/image"
+  fi
+}
+
+system_name() {
+  if [[ -n $image ]]; then echo "the image $image"; else echo "Debian $release"; fi
 }
 
 make_base() {
   local name used=$lab_dir/base-in-use previous
-  name=$release-$(recipe_digest)
   previous=$(cat "$used" 2>/dev/null) || true
+  if [[ -n $image ]]; then name_image_base "$previous"; else base_name=$release-$(recipe_digest); fi
+  name=$base_name
   if has_hosts && [[ $previous != "$name" ]]; then
     if [[ -n $previous && -d $(directory_of_base "$previous") ]]; then
       say "the recipe of the base has changed; the hosts keep their base until: $lab_command reset"
@@ -39,7 +63,13 @@ make_base() {
   base_dir=$(directory_of_base "$name")
   lock_bases
   printf '%s\n' "$name" | write_file "$used" 600
-  [[ -d $base_dir ]] || build_base
+  if [[ -z $image ]]; then
+    [[ -d $base_dir ]] || build_base
+  else
+    [[ -d $base_dir ]] || build_image_base
+    # Only now, so that the lab does not remember an unfit one.
+    echo "$image" | write_file "$lab_dir/image" 600
+  fi
   touch "$base_dir"
   remove_unused_bases
   unlock_bases

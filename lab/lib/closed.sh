@@ -28,7 +28,7 @@ is_closed() {
 
 # The rules for packets that leave the lab, as iptables-restore reads them.
 rules_for_leaving() {
-  local address protocol rule="-A $tables_chain -i $bridge"
+  local address port protocol rule="-A $tables_chain -i $bridge"
   if ! must_be_closed; then
     echo "$rule -j ACCEPT"
     return
@@ -39,19 +39,19 @@ rules_for_leaving() {
       echo "$rule -d $address -p $protocol --dport 53 -j ACCEPT"
     done
   done
-  for address in $(package_source_addresses | sort -u); do
-    echo "$rule -d $address -p tcp --dport 80 -j ACCEPT"
-    echo "$rule -d $address -p tcp --dport 443 -j ACCEPT"
+  package_source_addresses | sort -u | while read -r address port; do
+    echo "$rule -d $address -p tcp --dport $port -j ACCEPT"
   done
   # Rejected, not dropped: a task fails at once.
   echo "$rule -p tcp -j REJECT --reject-with tcp-reset"
   echo "$rule -j REJECT"
 }
 
+# Prints "ADDRESS PORT" for each. A cloud's link-local addresses have its credentials, so no image can open them.
 package_source_addresses() {
-  local name
-  for name in $(sed -n 's,^deb .*://\([^/:]*\).*,\1,p' "$base_dir/root/etc/apt/sources.list" | sort -u) $npm_registry; do
-    getent ahostsv4 "$name" | awk '{print $1}' ||
+  local name port
+  { base_package_sources && printf '%s\n' "$npm_registry "{80,443}; } | while read -r name port; do
+    getent ahostsv4 "$name" | awk -v port="$port" '$1 !~ /^169\.254\./ {print $1, port}' || ((port == 80)) ||
       complain "$name does not resolve: the hosts of this closed lab cannot reach it until the next 'up'"
   done
 }

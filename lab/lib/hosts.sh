@@ -19,9 +19,9 @@ make_host() {
   network_unit "$host" >"$upper/etc/systemd/network/10-host0.network"
   cp --preserve=mode "$lab_dir/host-keys/$host"/* "$upper/etc/ssh/"
   has_every_capability || cp -r --preserve=mode "$here/host-files/." "$upper/"
-  authorise_key "$upper/root" 0
-  authorise_key "$upper/home/admin" 1000
-  authorise_key "$upper/home/deploy" 1001
+  authorise_key "$upper/root" 0:0
+  authorise_key "$upper/home/admin" "$(owner_in_base admin)"
+  authorise_key "$upper/home/deploy" "$(owner_in_base deploy)"
 
   mv "$new" "$dir"
   [[ -z ${PLUMB_LAB_DISK-} ]] || move_to_memory "$dir"
@@ -56,6 +56,8 @@ release_memory() {
 # them, because apt locks it.
 link_packages() {
   mkdir -p "$2"
+  # Another system's package can have the same name and version as Debian's.
+  [[ $release != image ]] || return 0
   find "$1" -maxdepth 3 -name '*.deb' -exec cp --link --no-clobber --target-directory="$2" {} + 2>/dev/null || true
 }
 
@@ -102,12 +104,12 @@ UNIT
 
 # The home directories exist in the base already; here they need the same owner and mode, which the overlay shows.
 authorise_key() {
-  local home=$1 id=$2
+  local home=$1 owner=$2
   mkdir -p "$home/.ssh"
   cp "$key_file.pub" "$home/.ssh/authorized_keys"
   chmod 600 "$home/.ssh/authorized_keys"
   chmod 700 "$home/.ssh" "$home"
-  chown -R "$id:$id" "$home"
+  chown -R "$owner" "$home"
 }
 
 make_keys() {

@@ -4,6 +4,8 @@
 readonly image_programs=(calico-node weave)
 
 make_images() {
+  # They are made of the Python of Debian's base.
+  [[ -z $image ]] || { mkdir -p "$images_dir" && return; }
   local recipe
   recipe=$(images_stamp)
   [[ ! -e $images_dir/recipe || $(<"$images_dir/recipe") != "$recipe" ]] || return 0

@@ -127,10 +127,14 @@ lab_state() {
   fi
 }
 
+image_as_json() {
+  if [[ -n $image ]]; then printf '"%s"' "$(sed 's/["\\]/\\&/g' <<<"$image")"; else echo null; fi
+}
+
 status_as_json() {
   local host name separator=''
-  printf '{"state": "%s", "name": "%s", "release": "%s", "closed": %s, "directory": "%s", "inventory": "%s",\n "network": "%s", "gateway": "%s", "stand_ins": [' \
-    "$(lab_state)" "$lab_name" "$release" "$(is_closed && echo true || echo false)" "$lab_dir" "$(inventory_to_use)" "$network" "$gateway"
+  printf '{"state": "%s", "name": "%s", "release": "%s", "closed": %s, "image": %s, "directory": "%s", "inventory": "%s",\n "network": "%s", "gateway": "%s", "stand_ins": [' \
+    "$(lab_state)" "$lab_name" "$release" "$(is_closed && echo true || echo false)" "$(image_as_json)" "$lab_dir" "$(inventory_to_use)" "$network" "$gateway"
   while read -r name; do
     printf '%s"%s"' "$separator" "$name"
     separator=', '
@@ -148,7 +152,7 @@ status_as_json() {
 status_as_table() {
   local host names
   printf 'lab %s: %s (in %s; inventory %s)\n' "$lab_name" "$(lab_state)" "$lab_dir" "$(inventory_to_use)"
-  printf 'Debian %s (%s)\n' "$release" "$codename"
+  if [[ -n $image ]]; then echo "image: $image"; else printf 'Debian %s (%s)\n' "$release" "$codename"; fi
   ! is_closed || echo 'closed: the hosts reach only the lab and the package sources'
   names=$(stand_ins | paste -sd ' ')
   [[ -z $names ]] || printf 'stand-ins, not the real programs: %s\n' "$names"

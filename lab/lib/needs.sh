@@ -9,7 +9,7 @@ tools=(systemd-nspawn debootstrap ip iptables ssh ssh-keygen flock setpriv unsha
 package_of() {
   case $1 in
     systemd-nspawn) echo systemd-container ;;
-    debootstrap) echo debootstrap ;;
+    debootstrap | skopeo | umoci) echo "$1" ;;
     ip) echo iproute2 ;;
     iptables) echo iptables ;;
     ssh | ssh-keygen) echo openssh-client ;;

@@ -17,12 +17,13 @@ readonly minutes_to_keep_a_state=1440 states_to_keep=3
 
 twin_hosts=() twin_command=() twin_results=() keep_twins=false
 
-twins() { # --base REVISION --release RELEASE --vars FILE --subject DIGEST [--result FILE]... [--keep] -- COMMAND...
+twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --subject DIGEST [--result FILE]... [--keep] -- COMMAND...
   local revision='' vars='' subject='' commit state
   while [[ $1 != -- ]]; do
     case $1 in
       --base) revision=$2 && shift ;;
       --release) wanted_release=$2 && shift ;;
+      --image) want_image "$2" && shift ;;
       --vars) vars=$2 && shift ;;
       --subject) subject=$2 && shift ;;
       --result) twin_results+=("$2") && shift ;;

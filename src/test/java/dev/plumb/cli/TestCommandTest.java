@@ -184,6 +184,10 @@ class TestCommandTest {
     assertThat(project.output()).contains("needs either \"src\" or \"content\"");
     assertThat(project.plumb("test", role, "--release", "11")).isEqualTo(5);
     assertThat(project.output()).contains("must be 12, 13 or 12,13");
+    assertThat(project.plumb("test", role, "--image", "root.tar", "--release", "13")).isEqualTo(5);
+    assertThat(project.output()).contains("--image cannot be combined with --release");
+    assertThat(project.plumb("test", role, "--image", "root.tar", "-i", "localhost,")).isEqualTo(5);
+    assertThat(project.output()).contains("--image is for lab hosts");
     assertThat(project.plumb("test", project.path("roles/none"))).isEqualTo(5);
     assertThat(project.output()).contains("Role not found");
   }

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,18 +35,20 @@ final class LabHost {
           "ansible_ssh_known_hosts_file");
 
   private final String lab = "role-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
-  private final String release;
+  private final LabSystem system;
   private final ProcessEnvironment environment;
   private String address = "";
 
-  LabHost(String release, ProcessEnvironment environment) {
-    this.release = release;
+  LabHost(LabSystem system, ProcessEnvironment environment) {
+    this.system = system;
     this.environment = environment;
   }
 
   /** Creates the host; returns the exit status of the lab's script. */
   int start() {
-    return LabScript.run(List.of("--name", lab, "up", "--release", release, NODE), environment);
+    List<String> words = new ArrayList<>(List.of("--name", lab, "up", NODE));
+    words.addAll(system.options());
+    return LabScript.run(words, environment);
   }
 
   /** Writes an inventory in which the host belongs to each group that a play names. */
@@ -68,7 +71,7 @@ final class LabHost {
     vars.put("ansible_connection", Value.text("ssh"));
     vars.put("ansible_port", Value.number(22));
     address = String.valueOf(vars.get("ansible_host"));
-    String host = "debian" + release;
+    String host = system.hostName();
     Map<String, Value> groups = new LinkedHashMap<>();
     groups.put("all", Value.object("hosts", Value.object(host, Value.map(vars))));
     Value member = Value.object("hosts", Value.object(host, Value.nothing()));

@@ -38,7 +38,8 @@ public final class LabScript {
       return root.resolve("labs").resolve(name).resolve("inventory.yml").toString();
     }
     Path written = root.resolve("inventory.yml");
-    boolean differs = !directory.isEmpty() || hasAnotherRelease(root);
+    boolean differs =
+        !directory.isEmpty() || hasAnotherRelease(root) || Files.exists(root.resolve("image"));
     return differs && Files.exists(written) ? written.toString() : INVENTORY;
   }
 

@@ -40,18 +40,16 @@ import picocli.CommandLine.ParseResult;
 /** {@code plumb test}: tests a role or a playbook on a throw-away host, or on an inventory. */
 public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnvironment>> {
 
-  private static final List<String> RELEASES = List.of("12", "13");
-
   /**
    * The options of the command.
    *
    * @param subject the directory of a role, or a playbook
-   * @param releases those of the lab hosts; empty for a test on an inventory
+   * @param systems those of the lab hosts; empty for a test on an inventory
    */
   private record Options(
       Path subject,
       HostOptions hosts,
-      List<String> releases,
+      List<LabSystem> systems,
       boolean keep,
       boolean disturb,
       List<String> ignored,
@@ -72,8 +70,7 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
         "Test the changes since a git revision on twins of the inventory's hosts.",
         TwinCommand.BASE);
     spec.addOption(OptionSpec.builder(TwinCommand.STAGE).type(String.class).hidden(true).build());
-    Flags.values(
-        spec, "RELEASES", "Debian releases to test on: 12 (default), 13 or 12,13.", "--release");
+    LabSystem.declare(spec);
     Flags.flag(spec, "Keep the lab host after the test.", "--keep");
     Flags.flag(spec, "With -i: also cause drift on the hosts of that inventory.", "--disturb");
     Flags.values(spec, "TASK", "Accept the findings for a task; * matches any text.", "--ignore");
@@ -108,7 +105,7 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
       return _ ->
           Flags.text(given, TwinCommand.STAGE)
               .map(twins::runStage)
-              .orElseGet(() -> twins.start(releases(given)));
+              .orElseGet(() -> twins.start(LabSystem.read(given)));
     }
     Options options = read(given, environment);
     return process -> new Session(options, process).run();
@@ -117,7 +114,9 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
   private static Options read(ParseResult given, ProcessEnvironment environment) {
     boolean onLab = !Flags.has(given, "--inventory");
     for (String option :
-        onLab ? List.of("--disturb", "--limit", "--connection") : List.of("--release", "--keep")) {
+        onLab
+            ? List.of("--disturb", "--limit", "--connection")
+            : List.of(LabSystem.RELEASE, LabSystem.IMAGE, "--keep")) {
       if (Flags.has(given, option)) {
         throw Flags.invalid(
             option, onLab ? "requires -i" : "is for lab hosts, so it cannot be combined with -i");
@@ -132,7 +131,7 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
     return new Options(
         subject(Flags.positionals(given).getFirst()),
         HostOptions.read(given, Mode.APPLY, environment),
-        onLab ? releases(given) : List.of(),
+        onLab ? LabSystem.read(given) : List.of(),
         Flags.has(given, "--keep"),
         Flags.has(given, "--disturb"),
         Flags.all(given, "--ignore"),
@@ -150,20 +149,6 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
                     "Role not found",
                     "%s is neither a playbook nor a role: a directory with tasks/main.yml, here or in the directory roles."
                         .formatted(name)));
-  }
-
-  private static List<String> releases(ParseResult given) {
-    List<String> releases =
-        Flags.all(given, "--release").stream()
-            .flatMap(list -> Stream.of(list.split(",", -1)))
-            .map(String::strip)
-            .distinct()
-            .toList();
-    if (!RELEASES.containsAll(releases)) {
-      throw Flags.invalid(
-          "--release", "must be 12, 13 or 12,13, but is \"" + String.join(",", releases) + "\"");
-    }
-    return releases.isEmpty() ? List.of(RELEASES.getFirst()) : releases;
   }
 
   @Override
@@ -246,13 +231,13 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
     int run() {
       try (InterruptHandler _ =
           InterruptHandler.listen(runs::interrupt, environment.err()::println)) {
-        if (options.releases().isEmpty()) {
+        if (options.systems().isEmpty()) {
           test(
               options.hosts().inventory(),
               _ -> options.disturb() ? Consent.REVERSIBLE : Consent.NONE);
         }
-        for (String release : options.releases()) {
-          int status = runs.isInterrupted() ? 0 : testOnLab(release);
+        for (LabSystem system : options.systems()) {
+          int status = runs.isInterrupted() ? 0 : testOnLab(system);
           if (status != 0) {
             environment
                 .err()
@@ -270,9 +255,9 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
     }
 
     /** Returns the exit status of the start of the lab. */
-    private int testOnLab(String release) {
+    private int testOnLab(LabSystem system) {
       requireRoot(options.words(), "Use -i for a host of your own");
-      LabHost host = new LabHost(release, environment);
+      LabHost host = new LabHost(system, environment);
       try {
         int status = host.start();
         if (status == 0 && !runs.isInterrupted()) {

@@ -91,13 +91,13 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
   }
 
   /** Starts the test, and returns its exit status. */
-  int start(List<String> releases) {
+  int start(List<LabSystem> systems) {
     for (String option : List.of("--disturb", "--connection")) {
       if (Flags.has(given, option)) {
         throw Flags.invalid(option, "cannot be combined with " + BASE);
       }
     }
-    if (releases.size() > 1) {
+    if (systems.size() > 1) {
       throw Flags.invalid("--release", "must name one release with " + BASE);
     }
     if (!Files.isRegularFile(playbook())) {
@@ -106,7 +106,8 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
     List<ReportFile> reports = reporting().files();
     TestCommand.requireRoot(given.originalArgs(), "");
     List<String> words = new ArrayList<>(List.of("--name", lab(), "twins"));
-    words.addAll(List.of("--base", revision(), "--release", releases.getFirst()));
+    words.addAll(List.of("--base", revision()));
+    words.addAll(systems.getFirst().options());
     words.addAll(List.of("--vars", beside(VARIABLES).toString(), "--subject", subject()));
     reports.stream()
         .filter(report -> !report.isPrinted())
