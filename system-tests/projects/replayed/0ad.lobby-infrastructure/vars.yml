@@ -1,0 +1,1 @@
+domains: [lobby.example.org]

@@ -1,0 +1,1 @@
+postgres_password: only-for-tests
