@@ -28,9 +28,6 @@ elif [[ ${1-} == --name=* ]]; then
   shift
 fi
 
-# lab/vm has its own host.
-[[ -v hosts ]] || hosts=(node0 node1 node2)
-readonly hosts
 readonly default_root=/var/lib/plumb-lab default_name=default
 # What all labs share, in the root directory: the base and the downloaded packages.
 readonly lab_root=${PLUMB_LAB_DIR:-$default_root} lab_name=${PLUMB_LAB:-$default_name}
@@ -41,6 +38,20 @@ else
   readonly lab_dir=$lab_root/labs/$lab_name lab_command="plumb lab --name $lab_name"
 fi
 readonly images_dir=$lab_dir/images
+
+readonly most_twins=8
+
+# A lab has three hosts, or one for each twin if it has more of those.
+count_hosts() {
+  local twins=()
+  [[ ! -r $lab_dir/shared/twins ]] || mapfile -t -n $most_twins twins <"$lab_dir/shared/twins"
+  hosts=(node0 node1 node2)
+  while ((${#hosts[@]} < ${#twins[@]})); do
+    hosts+=("node${#hosts[@]}")
+  done
+}
+# lab/vm has its own host.
+[[ -v hosts ]] || count_hosts
 
 shared_dir_in() { # HOME
   echo "$1/.local/state/plumb/labs/$lab_name"

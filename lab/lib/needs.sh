@@ -13,6 +13,8 @@ package_of() {
     ip) echo iproute2 ;;
     iptables) echo iptables ;;
     ssh | ssh-keygen) echo openssh-client ;;
+    dnsmasq) echo dnsmasq-base ;;
+    haproxy) echo haproxy ;;
     mkfs.ext4) echo e2fsprogs ;;
     *) echo util-linux ;;
   esac

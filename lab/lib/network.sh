@@ -51,6 +51,7 @@ remove_network() {
   done
   if command -v iptables >/dev/null; then
     drop_chain nat POSTROUTING
+    drop_chain nat PREROUTING "$tables_chain-IN"
     while iptables -w -D INPUT -j "$tables_chain" 2>/dev/null; do :; done
     drop_chain filter FORWARD
   fi
@@ -157,10 +158,10 @@ have_rule() {
   iptables -w -t "$table" -C "$@" 2>/dev/null || iptables -w -t "$table" -A "$@"
 }
 
-drop_chain() {
-  local table=$1 parent=$2
-  iptables -w -t "$table" -n -L "$tables_chain" >/dev/null 2>&1 || return 0
-  while iptables -w -t "$table" -D "$parent" -j "$tables_chain" 2>/dev/null; do :; done
-  iptables -w -t "$table" -F "$tables_chain"
-  iptables -w -t "$table" -X "$tables_chain"
+drop_chain() { # TABLE PARENT [CHAIN]
+  local table=$1 parent=$2 chain=${3:-$tables_chain}
+  iptables -w -t "$table" -n -L "$chain" >/dev/null 2>&1 || return 0
+  while iptables -w -t "$table" -D "$parent" -j "$chain" 2>/dev/null; do :; done
+  iptables -w -t "$table" -F "$chain"
+  iptables -w -t "$table" -X "$chain"
 }

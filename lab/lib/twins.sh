@@ -9,6 +9,8 @@
 #   addresses  the name and the address of each twin
 #   faults     by the stage "base-test": what fails on the base
 #   settled    by the same stage, if the base is in sync after a boot
+#   widened    the sources that the working tree lists and the base does not
+#   blocked    the names that twins could not reach, with the port unless that is 80 or 443
 #   notes      sentences for the report
 
 readonly shared=$lab_dir/shared states=$lab_dir/states
@@ -17,14 +19,15 @@ readonly minutes_to_keep_a_state=1440 states_to_keep=3
 
 twin_hosts=() twin_command=() twin_results=() keep_twins=false
 
-twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --subject DIGEST [--result FILE]... [--keep] -- COMMAND...
-  local revision='' vars='' subject='' commit state
+twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --sources FILE --subject DIGEST [--result FILE]... [--keep] -- COMMAND...
+  local revision='' vars='' sources='' subject='' commit state
   while [[ $1 != -- ]]; do
     case $1 in
       --base) revision=$2 && shift ;;
       --release) wanted_release=$2 && shift ;;
       --image) want_image "$2" && shift ;;
       --vars) vars=$2 && shift ;;
+      --sources) sources=$2 && shift ;;
       --subject) subject=$2 && shift ;;
       --result) twin_results+=("$2") && shift ;;
       --keep) keep_twins=true ;;
@@ -37,6 +40,7 @@ twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --su
   need_privileges
   commit=$(own_git rev-parse --verify --quiet --end-of-options "$revision^{commit}") ||
     fail "$exit_usage" "git knows no commit '$revision' here. --base needs a repository, and a shallow clone must fetch that commit."
+  read_sources "$sources"
   need_tools
   take_lock
   umask 022
@@ -48,10 +52,14 @@ twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --su
   { own_git --no-optional-locks -c core.quotePath=true diff --name-only "$commit" -- && own_git -c core.quotePath=true ls-files --others --exclude-standard; } >"$shared/edited"
   run_stage choose ''
   [[ ! -f $vars ]] || cp "$vars" "$shared/vars.yml"
+  note_widened_sources "$sources" "$commit" "$revision"
+  count_hosts
+  choose_twin_link
   prepare_lab
+  open_sources
 
   # The overlays are volatile, so a state does not outlast a crash of this machine.
-  state=$states/$({ echo "$commit $subject $base_dir $subnet $(boot_id)" && cat "$shared"/twins "$shared"/vars.y[m]l 2>/dev/null; true; } | sha256sum | cut -c1-16)
+  state=$states/$({ echo "$commit $subject $base_dir $subnet $(boot_id) ${source_entries[*]}" && twin_recipe && cat "$shared"/twins "$shared"/vars.y[m]l 2>/dev/null; true; } | sha256sum | cut -c1-16)
   drop_states "$state"
   if [[ -e $state/complete ]]; then
     say "using the kept state after $revision"
@@ -71,6 +79,7 @@ own_git() {
 }
 
 end_twins() {
+  close_sources
   if $keep_twins && has_hosts; then
     local name users index=0
     say "the twins are kept. To log in, and to remove them:"
@@ -129,17 +138,9 @@ drop_states() { # STATE, which counts as the newest
 }
 
 make_state() { # STATE COMMIT REVISION
-  local state=$1 host name ports users index=0
+  local state=$1 host
   rm -rf "$state"
-  while IFS=$'\t' read -r name ports _; do
-    make_twin "${hosts[index++]}" "$name" "$ports"
-  done <"$shared/twins"
-  start_twins
-  index=0
-  while IFS=$'\t' read -r _ _ users _; do
-    # shellcheck disable=SC2086 # a word for each user
-    on_twin "${hosts[index++]}" sh -s $users <"$here/twin-logins"
-  done <"$shared/twins"
+  make_twins
   run_base base-apply "$2" "$3"
   shut_twins_down
   for host in "${twin_hosts[@]}"; do
@@ -151,30 +152,9 @@ make_state() { # STATE COMMIT REVISION
     run_base base-test "$2" "$3"
   fi
   mkdir "$state/shared"
-  find "$shared" -type f \( -name faults -o -name settled -o -name notes -o -name generated.tar \) -exec cp -t "$state/shared" {} +
+  find "$shared" -type f \( -name faults -o -name blocked -o -name settled -o -name notes -o -name generated.tar \) -exec cp -t "$state/shared" {} +
   # The next test tries such a base again.
   [[ -e $shared/notes ]] || touch "$state/complete"
-}
-
-# The key and the ports are options of sshd, which no playbook replaces by accident.
-make_twin() { # HOST NAME PORTS
-  local upper=$lab_dir/hosts/$1/upper port options=''
-  make_host "$1"
-  rm -r "${upper:?}"/{root,home}
-  printf '%s\n' "${2//[^A-Za-z0-9.-]/-}" | cut -c1-64 >"$upper/etc/hostname"
-  {
-    hosts_table | grep localhost
-    paste <(cut -f2 "$shared/addresses") <(cut -f4 "$shared/twins")
-  } >"$upper/etc/hosts"
-  for port in $3; do
-    options+=" -o Port=$port"
-  done
-  install -D -m 644 "$key_file.pub" "$upper/usr/lib/plumb-twin/key.pub"
-  install -D -m 644 /dev/stdin "$upper/usr/lib/systemd/system/ssh.service.d/twin.conf" <<UNIT
-[Service]
-ExecStart=
-ExecStart=/usr/sbin/sshd -D \$SSHD_OPTS$options -o AuthorizedKeysCommandUser=nobody -o "AuthorizedKeysCommand=/usr/bin/cat /usr/lib/plumb-twin/key.pub"
-UNIT
 }
 
 # The state is one more read-only layer of each host, so nothing of it is copied.

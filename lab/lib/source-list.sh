@@ -1,0 +1,65 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # lab/lab sources the other files first
+# Reads tests/sources.txt: the names of the hosts from which twins may download.
+
+readonly most_sources=200 largest_source_list=65536
+
+# The entries in lower case, sorted: NAME or *.NAME, either with an optional :PORT. They have no other characters than these need.
+source_entries=()
+
+has_sources() {
+  ((${#source_entries[@]}))
+}
+
+read_sources() { # FILE, which need not exist
+  local entries
+  [[ -e $1 || -L $1 ]] || return 0
+  [[ -f $1 ]] || fail "$exit_usage" "$1 is not a file. It must list one host name on each line."
+  (($(stat -L -c %s -- "$1") <= largest_source_list)) || fail "$exit_usage" "$1 is larger than 64 KiB. List only the hosts that twins download from."
+  # shellcheck disable=SC2094 # the name is only for messages
+  entries=$(parse_sources "$1" <"$1") || exit "$exit_usage"
+  [[ -z $entries ]] || mapfile -t source_entries <<<"$entries"
+  ((${#source_entries[@]} <= most_sources)) ||
+    fail "$exit_usage" "$1 has ${#source_entries[@]} entries, and the limit is $most_sources. One entry such as *.example.com covers all subdomains."
+}
+
+# Prints the valid entries of standard input. Reports the other lines without their text, which may be any file's.
+parse_sources() { # FILE, for messages
+  tr '\0' '?' | file=$1 LC_ALL=C awk '
+    function problem(entry,   name, port) {
+      if (entry ~ /\//) return "This is a URL or a path. Write only the name of the host, such as downloads.example.com."
+      if (entry ~ /[ \t,]/) return "This line has several words. Write one host name on each line, and # before a comment."
+      name = entry
+      if (sub(/:[^:]*$/, "", name)) port = substr(entry, length(name) + 2); else port = 443
+      if (name ~ /(^|\.)[0-9]+$/ || name ~ /^[][0-9a-f]*:/) return "This is an address. Write the name of the host, because the list opens only names."
+      if (port !~ /^[1-9][0-9]*$/ || port + 0 > 65535) return "The port must be a number from 1 to 65535, as in registry.example.com:5000."
+      sub(/^\*\./, "", name)
+      if (name ~ /\*/) return "A * can only stand for the subdomains of a name, as in *.example.com."
+      if (name !~ /^[a-z0-9_][a-z0-9_-]*(\.[a-z0-9_][a-z0-9_-]*)*$/ || length(name) > 253)
+        return "This is no host name. Write letters, digits, hyphens and dots, as in downloads.example.com, and save the file as UTF-8."
+    }
+    NR == 1 {sub(/^\357\273\277/, "")}
+    {
+      sub(/#.*/, ""); sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "")
+      if ($0 == "") next
+      $0 = tolower($0); sub(/\.$/, ""); sub(/\.:/, ":")
+      if ((text = problem($0)) == "") print
+      else if (++errors <= 10) print "lab: " ENVIRON["file"] ":" NR ": " text > "/dev/stderr"
+    }
+    END {exit errors > 0}' | LC_ALL=C sort -u
+}
+
+# Writes and prints the entries that the base's list lacks.
+note_widened_sources() { # FILE COMMIT REVISION
+  : >"$shared/widened"
+  has_sources || return 0
+  local dir
+  dir=$(dirname -- "$1")
+  printf '%s\n' "${source_entries[@]}" | LC_ALL=C comm -23 - <(
+    {
+      echo "$2:$(own_git -C "$dir" rev-parse --show-prefix)${1##*/}" | own_git cat-file --batch --follow-symlinks | tail -n +2 |
+        head -c "$largest_source_list" | parse_sources "$1"
+    } 2>/dev/null || true
+  ) >"$shared/widened"
+  [[ ! -s $shared/widened ]] || say "the change lets the twins reach sources that $3 does not list: $(paste -sd ' ' "$shared/widened")"
+}
