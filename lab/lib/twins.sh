@@ -3,12 +3,15 @@
 # The lab's part of `plumb test --base`: makes twins, keeps their state after the base, and runs plumb's stages in views.
 #
 # The stages share the files of one directory:
-#   edited     the files in which the working tree differs from the base
-#   left-out   by the stage "choose": those that concern no twin
-#   twins      by the same stage, a line for each twin: its name, ports, users and aliases
+#   top        the directory of the repository
+#   edited     the files in which the working tree differs from the base, each ended by NUL
+#   former/    those files as the base has them
+#   twins      by the stage "choose", a line for each twin: its name, ports, users and aliases
+#   peers      by the same stage: the hosts that twins need, and that have none
+#   inventory-hosts  by the same stage: the names and addresses of the real hosts
 #   addresses  the name and the address of each twin
-#   faults     by the stage "base-test": what fails on the base
-#   settled    by the same stage, if the base is in sync after a boot
+#   faults     by the stages "base-apply" and "base-test": what fails on the base
+#   settled    by the latter, if the base is in sync after a boot
 #   widened    the sources that the working tree lists and the base does not
 #   blocked    the names that twins could not reach, with the port unless that is 80 or 443
 #   notes      sentences for the report
@@ -17,9 +20,9 @@ readonly shared=$lab_dir/shared states=$lab_dir/states
 # The package lists of an older state may name versions that the mirror has dropped.
 readonly minutes_to_keep_a_state=1440 states_to_keep=3
 
-twin_hosts=() twin_command=() twin_results=() keep_twins=false
+twin_hosts=() twin_command=() twin_results=() keep_twins=false preparation=''
 
-twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --sources FILE --subject DIGEST [--result FILE]... [--keep] -- COMMAND...
+twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --sources FILE --subject DIGEST [--prepare FILE] [--result FILE]... [--keep] -- COMMAND...
   local revision='' vars='' sources='' subject='' commit state
   while [[ $1 != -- ]]; do
     case $1 in
@@ -28,6 +31,7 @@ twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --so
       --image) want_image "$2" && shift ;;
       --vars) vars=$2 && shift ;;
       --sources) sources=$2 && shift ;;
+      --prepare) preparation=$2 && shift ;;
       --subject) subject=$2 && shift ;;
       --result) twin_results+=("$2") && shift ;;
       --keep) keep_twins=true ;;
@@ -49,7 +53,7 @@ twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --so
   remove_hosts
   rm -rf "$shared"
   mkdir -p "$shared" "$states"
-  { own_git --no-optional-locks -c core.quotePath=true diff --name-only "$commit" -- && own_git -c core.quotePath=true ls-files --others --exclude-standard; } >"$shared/edited"
+  list_edits "$commit"
   run_stage choose ''
   [[ ! -f $vars ]] || cp "$vars" "$shared/vars.yml"
   note_widened_sources "$sources" "$commit" "$revision"
@@ -59,7 +63,7 @@ twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --so
   open_sources
 
   # The overlays are volatile, so a state does not outlast a crash of this machine.
-  state=$states/$({ echo "$commit $subject $base_dir $subnet $(boot_id) ${source_entries[*]}" && twin_recipe && cat "$shared"/twins "$shared"/vars.y[m]l 2>/dev/null; true; } | sha256sum | cut -c1-16)
+  state=$states/$({ echo "$commit $subject $base_dir $subnet $(boot_id) ${source_entries[*]}" && twin_recipe && cat "$shared"/twins "$shared"/vars.y[m]l 2>/dev/null; describe_preparation; } | sha256sum | cut -c1-16)
   drop_states "$state"
   if [[ -e $state/complete ]]; then
     say "using the kept state after $revision"
@@ -76,6 +80,27 @@ twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --so
 
 own_git() {
   git -c safe.directory='*' "$@"
+}
+
+list_edits() { # COMMIT
+  local top added file
+  top=$(own_git rev-parse --show-toplevel)
+  printf %s "$top" >"$shared/top"
+  {
+    own_git -C "$top" --no-optional-locks diff -z --no-renames --name-only "$1" --
+    own_git -C "$top" ls-files -z --others --exclude-standard
+  } >"$shared/edited"
+  # Only text is compared, and git runs no filter for it.
+  own_git -C "$top" --no-optional-locks diff -z --no-renames --numstat --diff-filter=M "$1" -- |
+    while IFS=$'\t' read -rd '' added _ file; do
+      [[ $added == - ]] || own_git -C "$top" cat-file blob "$1:$file" 2>/dev/null | install -D -m 600 /dev/stdin "$shared/former/$file" || true
+    done
+}
+
+# It may use the files beside it.
+describe_preparation() {
+  [[ -z $preparation ]] ||
+    find -L "$(dirname "$preparation")" -type f ! -name 'verify.y*ml' -print0 | sort -z | xargs -0 sha256sum
 }
 
 end_twins() {
@@ -141,6 +166,7 @@ make_state() { # STATE COMMIT REVISION
   local state=$1 host
   rm -rf "$state"
   make_twins
+  [[ -z $preparation ]] || run_stage prepare ''
   run_base base-apply "$2" "$3"
   shut_twins_down
   for host in "${twin_hosts[@]}"; do
@@ -221,8 +247,4 @@ on_twin() { # HOST COMMAND...
 note_differences() { # COMMIT REVISION
   own_git merge-base --is-ancestor "$1" HEAD 2>/dev/null || [[ $(own_git rev-parse --is-shallow-repository) == true ]] ||
     echo "The working tree lacks commits of $2, so the test has taken their changes back. Merge $2 first." >>"$shared/notes"
-  if ! own_git --no-optional-locks diff --quiet "$1" -- ':/*requirements.y*ml' :/.gitmodules; then
-    echo "$2 was applied with the roles that the change requires, so its own faults count too." >>"$shared/notes"
-    rm -f "$shared/faults"
-  fi
 }

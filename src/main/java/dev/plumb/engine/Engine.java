@@ -8,6 +8,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.handler.MarkerOwners;
+import dev.plumb.engine.hook.Confinement;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.StaticChecks;
@@ -246,6 +247,14 @@ public final class Engine implements RunExecutor {
     hooks.kept().ifPresent(vars::keep);
     vars.hideCheckMode(() -> !hooks.guard().assumes(PlanGuard.Assumption.CHECK_MODE));
     LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption, this.templates.paths());
+    hooks
+        .confinement()
+        .flatMap(Confinement::uses)
+        .ifPresent(
+            uses -> {
+              vars.follow(uses);
+              files.follow(uses::file);
+            });
     Templates templates =
         this.templates.checkingFiles(files::requireKnown).until(interruption::isRequested);
     Preparer preparer =

@@ -16,23 +16,29 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The result of one check or apply that is a part of a command. */
 public final class Stage {
 
   /** The result of a task, with those of the items of its loop. */
-  public record Row(TaskResult task, List<TaskResult> items) {}
+  public record Row(TaskResult task, List<TaskResult> items) {
+    /** Returns those of the items, or else that of the task. */
+    public List<TaskResult> results() {
+      return items.isEmpty() ? List.of(task) : items;
+    }
+  }
 
   private final Predicate<TaskResult> wanted;
+  private final Consumer<Row> follower;
   private final List<Row> rows = new ArrayList<>();
   private final Map<HostName, List<TaskResult>> items = new HashMap<>();
   private final List<Diagnostic> warnings = new ArrayList<>();
   private final List<ValidationResult> validations = new ArrayList<>();
   private Event.RunEnded ended = new Event.RunEnded(new TreeMap<>(), Duration.ZERO, false);
 
-  private Stage(Predicate<TaskResult> wanted) {
+  private Stage(Predicate<TaskResult> wanted, Consumer<Row> follower) {
     this.wanted = wanted;
+    this.follower = follower;
   }
 
   /**
@@ -46,9 +52,17 @@ public final class Stage {
 
   /** Runs a stage, and keeps only some results: those of thousands of hosts would fill the heap. */
   public static Stage of(Predicate<TaskResult> wanted, Consumer<EventSink> run) {
-    Stage stage = new Stage(wanted);
-    run.accept(stage::add);
-    return stage;
+    return new Stage(wanted, _ -> {}).after(run);
+  }
+
+  /** Runs a stage, and passes each row on before its host continues. */
+  public static Stage followed(Consumer<Row> follower, Consumer<EventSink> run) {
+    return new Stage(_ -> true, follower).after(run);
+  }
+
+  private Stage after(Consumer<EventSink> run) {
+    run.accept(this::add);
+    return this;
   }
 
   private synchronized void add(Event event) {
@@ -70,6 +84,7 @@ public final class Stage {
       own.replaceAll(
           item -> task.ignored() && item.problem().isPresent() ? item.with(task.excuse()) : item);
       rows.add(new Row(task, own));
+      follower.accept(rows.getLast());
     }
   }
 
@@ -84,9 +99,7 @@ public final class Stage {
 
   /** Returns the results in which each item of a loop counts. */
   public List<TaskResult> results() {
-    return rows.stream()
-        .flatMap(row -> row.items().isEmpty() ? Stream.of(row.task()) : row.items().stream())
-        .toList();
+    return rows.stream().flatMap(row -> row.results().stream()).toList();
   }
 
   /** Returns the results that have ended the run on their hosts. */

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -75,11 +76,8 @@ public final class MarkdownReport extends FileReport {
     LEFTOVERS,
     UNKNOWN_UNTIL_APPLIED;
 
-    String heading() {
-      return "\n## "
-          + name().charAt(0)
-          + name().substring(1).toLowerCase(Locale.ROOT).replace('_', ' ')
-          + "\n";
+    String title() {
+      return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     static Section of(TaskResult result) {
@@ -100,14 +98,31 @@ public final class MarkdownReport extends FileReport {
 
   @Override
   void write(RunRecord run, Event.RunEnded ended, OutputStream out) throws IOException {
+    Optional<TestSummary> test = subject().test();
     StringBuilder page =
-        new StringBuilder("# plumb " + run.started().mode() + ": " + verdict(run, ended) + "\n\n");
+        new StringBuilder("# plumb " + run.started().mode() + ": ")
+            .append(
+                test.map(each -> each.verdict().toString()).orElseGet(() -> verdict(run, ended)))
+            .append('\n');
+    List<String> entries = new ArrayList<>();
+    if (test.isPresent()) {
+      addTest(test.get(), run, ended, page, entries);
+    } else {
+      page.append(overview(run, ended));
+      sections(run, ended, run.results()).forEach((section, texts) -> add(section, texts, entries));
+    }
+    String whole = page + String.join("", entries);
+    String text = whole.length() <= limit ? whole : truncated(page, entries, whole);
+    out.write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private String overview(RunRecord run, Event.RunEnded ended) {
     List<String> about =
         new ArrayList<>(subject().parts(text -> "<code>" + cell(text) + "</code>"));
     if (!run.started().id().isEmpty()) {
       about.add("run " + run.started().id());
     }
-    page.append(String.join(", ", about)).append('\n');
+    StringBuilder page = new StringBuilder("\n" + String.join(", ", about) + "\n");
     if (run.isCheck()) {
       addEffects(run, page);
     }
@@ -117,21 +132,74 @@ public final class MarkdownReport extends FileReport {
     if (!ended.hosts().isEmpty()) {
       addHosts(run, ended, page);
     }
-    List<String> entries = entries(run, ended);
-    String whole = page + String.join("", entries);
-    String text = whole.length() <= limit ? whole : truncated(page, entries, whole);
-    out.write(text.getBytes(StandardCharsets.UTF_8));
+    return page.toString();
+  }
+
+  /** Shows the change and what it has done, and folds all that the base has too. */
+  private void addTest(
+      TestSummary test,
+      RunRecord run,
+      Event.RunEnded ended,
+      StringBuilder page,
+      List<String> entries) {
+    if (!test.newSources().isEmpty()) {
+      page.append("\n<p><b>").append(Markup.escape(test.newSourcesSentence())).append("</b></p>\n");
+    }
+    page.append(
+        test.edits().isEmpty()
+            ? "\nThe change edits no task, template, file or variable.\n"
+            : list("The change edits", test.edits()));
+    Map<Boolean, List<TaskResult>> byRoutine =
+        run.results().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    result ->
+                        result.problem().isEmpty() && test.routine().contains(result.place())));
+    List<String> folded = new ArrayList<>();
+    sections(run, ended, byRoutine.getOrDefault(false, List.of()))
+        .forEach(
+            (section, texts) -> {
+              if (section == Section.NOT_TESTED || section == Section.NOT_VALIDATED) {
+                fold(section.title(), texts, folded);
+              } else {
+                add(section, texts, entries);
+              }
+            });
+    if (!test.lacks().isEmpty()) {
+      entries.add(list("The twins lack", test.lacks()));
+    }
+    entries.addAll(folded);
+    AlreadyShown shown = new AlreadyShown();
+    fold(
+        "Changes on every run",
+        ReviewOrder.of(byRoutine.getOrDefault(true, List.of())).stream()
+            .map(group -> text(group, shown))
+            .toList(),
+        entries);
+    entries.add(details(Markup.escape(verdict(run, ended)), overview(run, ended)));
+  }
+
+  private static void fold(String title, List<String> texts, List<String> entries) {
+    if (!texts.isEmpty()) {
+      entries.add(details("%s (%d)".formatted(title, texts.size()), String.join("", texts)));
+    }
+  }
+
+  private static String details(String summary, String body) {
+    return "\n<details><summary>%s</summary>\n%s\n</details>\n".formatted(summary, body);
   }
 
   /** Within HTML, no text is Markdown. */
+  private static String list(String heading, List<String> lines) {
+    return lines.stream()
+        .map(line -> "<li>" + Markup.escape(line).replace('\n', ' ') + "</li>\n")
+        .collect(Collectors.joining("", "\n<p><b>" + heading + "</b></p>\n<ul>\n", "</ul>\n"));
+  }
+
   private static void addEffects(RunRecord run, StringBuilder page) {
     List<String> effects = EffectSummary.of(run.results());
     if (!effects.isEmpty()) {
-      page.append("\n<p><b>").append(EffectSummary.HEADING).append("</b></p>\n<ul>\n");
-      effects.forEach(
-          line ->
-              page.append("<li>").append(Markup.escape(line).replace('\n', ' ')).append("</li>\n"));
-      page.append("</ul>\n");
+      page.append(list(EffectSummary.HEADING, effects));
     }
   }
 
@@ -245,10 +313,11 @@ public final class MarkdownReport extends FileReport {
     return page + note.formatted(entries.size() - shown, entries.size(), digest);
   }
 
-  private static List<String> entries(RunRecord run, Event.RunEnded ended) {
+  private static Map<Section, List<String>> sections(
+      RunRecord run, Event.RunEnded ended, List<TaskResult> results) {
     Map<Section, List<String>> sections = new EnumMap<>(Section.class);
     AlreadyShown shown = new AlreadyShown();
-    ReviewOrder.of(run.results()).stream()
+    ReviewOrder.of(results).stream()
         .sorted(Comparator.comparing(group -> Section.of(group.result())))
         .forEach(
             group ->
@@ -278,14 +347,13 @@ public final class MarkdownReport extends FileReport {
             each ->
                 "Keeps changes, because %s. To undo: %s"
                     .formatted(each.reason(), NotUndone.command(List.of(each)))));
-    List<String> entries = new ArrayList<>();
-    sections.forEach(
-        (section, texts) -> {
-          for (int i = 0; i < texts.size(); i++) {
-            entries.add((i == 0 ? section.heading() : "") + texts.get(i));
-          }
-        });
-    return entries;
+    return sections;
+  }
+
+  private static void add(Section section, List<String> texts, List<String> entries) {
+    for (int i = 0; i < texts.size(); i++) {
+      entries.add((i == 0 ? "\n## " + section.title() + "\n" : "") + texts.get(i));
+    }
   }
 
   /** Returns a paragraph for each text, with its hosts. Within HTML, no text is Markdown. */

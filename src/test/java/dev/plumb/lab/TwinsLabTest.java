@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code plumb test --base} for a project in plumb's own language. */
+/** {@code plumb test --base} on real twins. */
 @OnTheLab
 @Tag("long")
 class TwinsLabTest {
@@ -50,10 +52,22 @@ class TwinsLabTest {
     Files.writeString(directory.resolve(name), text);
   }
 
-  private String test(int status) {
-    return launch(directory, "test", "site.yml", "--base", "main", "--report", "markdown=test.md")
-        .endedWith(status)
-        .out();
+  private void commit() {
+    LabHosts.run(
+            new ProcessBuilder(
+                    "sh",
+                    "-ec",
+                    "git init -qb main; git add .; git -c user.name=a -c user.email=a@example.com commit -qm Begin")
+                .directory(directory.toFile()))
+        .endedWith(0);
+  }
+
+  private String test(int status, String... options) {
+    List<String> words =
+        new ArrayList<>(
+            List.of("test", "site.yml", "--base", "main", "--report", "markdown=test.md"));
+    words.addAll(List.of(options));
+    return launch(directory, words.toArray(String[]::new)).endedWith(status).out();
   }
 
   @Test
@@ -68,20 +82,14 @@ class TwinsLabTest {
     write(
         "tests/verify.yml",
         "- {hosts: web, become: true, tasks: [command: grep -q hello /etc/shop]}");
-    LabHosts.run(
-            new ProcessBuilder(
-                    "sh",
-                    "-ec",
-                    "git init -qb main; git add .; git -c user.name=a -c user.email=a@example.com commit -qm Begin")
-                .directory(directory.toFile()))
-        .endedWith(0);
+    commit();
 
     write("site.yml", SITE + "    - {name: news, copy: {dest: /etc/news, content: today}}\n");
     test(0);
     assertThat(directory.resolve("test.md"))
         .content()
         .contains(
-            "# plumb test: 1 host changed",
+            "# plumb test: passed",
             "&quot;old fault&quot; on web1 fails on main too",
             "&quot;here&quot; on web1 was not run, because it would run on the control machine",
             "&quot;later&quot; on web1 needs the result",
@@ -95,16 +103,74 @@ class TwinsLabTest {
     assertThat(test(3)).contains("Task changes on every run", "new repeat");
     write("site.yml", SITE + LOST_AT_BOOT);
     assertThat(test(3)).contains("twins: reboot of the change", "shop.service");
-    write("site.yml", SITE.replace("command: \"false\"", "command: flase"));
-    assertThat(test(3)).contains("flase");
+    write("site.yml", SITE.replace("command: \"true\"", "command: ture"));
+    assertThat(test(3)).contains("ture");
     write("site.yml", SITE.replace("/etc/later", "/etc/latest"));
     assertThat(test(0)).contains("a part of the change may be untested");
-    assertThat(directory.resolve("test.md")).content().contains("1 of the change not tested");
+    assertThat(directory.resolve("test.md")).content().startsWith("# plumb test: not tested");
     write("site.yml", SITE + "    - coppy: {}\n");
     test(5);
     assertThat(directory.resolve("test.md")).content().contains("coppy");
     assertThat(directory.resolve("made")).doesNotExist();
     assertThat(directory.resolve("generated")).doesNotExist();
     assertThat(directory.resolve("site.yml")).content().contains("coppy");
+  }
+
+  @Test
+  void testsAServiceOnlyOnceItsTwinIsPrepared() throws IOException {
+    write("plumb.yml", "inventory: hosts.ini\nansible: true\nhealth: health.yml\n");
+    write("ansible.cfg", "[privilege_escalation]\nbecome = True\nbecome_user = root\n");
+    write("hosts.ini", "[web]\nweb1 ansible_host=web1.example.test\n");
+    write("shop.conf.j2", "# {{ ansible_host }}\nport=8443\n");
+    write(
+        "health.yml",
+        "- {hosts: web, tasks: [{name: Port, command: grep -q port=84 /etc/shop.conf}]}");
+    write(
+        "site.yml",
+        """
+        - hosts: web
+          tasks:
+            - name: Unit
+              copy:
+                dest: /etc/systemd/system/shop.service
+                content: |
+                  [Service]
+                  ExecStartPre=/bin/sh -n /etc/shop.conf
+                  ExecStartPre=/bin/cat /etc/letsencrypt/live/shop.example.com/fullchain.pem
+                  ExecStart=/bin/sleep infinity
+                  [Install]
+                  WantedBy=multi-user.target
+            - {name: Enable, systemd: {name: shop, enabled: true, daemon_reload: true}}
+            - {name: Settings, template: {src: shop.conf.j2, dest: /etc/shop.conf}, notify: Restart}
+            - {name: Time, copy: {content: "{{ ansible_date_time.iso8601_micro }}", dest: /etc/time}}
+            - {name: Home, file: {path: /srv/ann, state: directory, owner: ann}}
+            - {name: VPN, command: ip address show dev wg0, changed_when: false}
+          handlers:
+            - {name: Restart, service: {name: shop, state: restarted}}
+        """);
+    commit();
+
+    write("shop.conf.j2", "# {{ ansible_host }}\nport=8444\n");
+    assertThat(test(3, "--fail-untested"))
+        .contains(
+            "The file shop.conf.j2 is not tested.",
+            "web1 has no certificate /etc/letsencrypt/live/shop.example.com/fullchain.pem",
+            "web1 has no interface wg0",
+            "web1 has no user ann",
+            "Not tested: no fault was found");
+
+    String manual = Files.readString(Path.of("docs/twins.md"));
+    int recipe = manual.indexOf("# tests/prepare.yml");
+    write("tests/prepare.yaml", manual.substring(recipe, manual.indexOf("```", recipe)));
+    assertThat(test(0, "--fail-untested")).contains("Test passed.").doesNotContain("Twins lack");
+    assertThat(directory.resolve("test.md"))
+        .content()
+        .contains("+port=8444", "# web1.example.test");
+
+    write("shop.conf.j2", "port=\"8444\n");
+    assertThat(test(3)).contains("Test failed.", "Restart");
+
+    write("shop.conf.j2", "port=1\n");
+    assertThat(test(3)).contains("Test failed.", "health.yml");
   }
 }

@@ -69,6 +69,8 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
         "REV",
         "Test the changes since a git revision on twins of the inventory's hosts.",
         TwinCommand.BASE);
+    Flags.flag(
+        spec, "With --base: fail if a part of the change is not tested.", TwinCommand.STRICT);
     spec.addOption(OptionSpec.builder(TwinCommand.STAGE).type(String.class).hidden(true).build());
     LabSystem.declare(spec);
     Flags.flag(spec, "Keep the lab host after the test.", "--keep");
@@ -104,7 +106,7 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
       TwinCommand twins = new TwinCommand(given, environment);
       return _ ->
           Flags.text(given, TwinCommand.STAGE)
-              .map(twins::runStage)
+              .map(stage -> new TwinStage(stage, twins).run())
               .orElseGet(() -> twins.start(LabSystem.read(given)));
     }
     Options options = read(given, environment);
@@ -112,6 +114,9 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
   }
 
   private static Options read(ParseResult given, ProcessEnvironment environment) {
+    if (Flags.has(given, TwinCommand.STRICT)) {
+      throw Flags.invalid(TwinCommand.STRICT, "requires " + TwinCommand.BASE);
+    }
     boolean onLab = !Flags.has(given, "--inventory");
     for (String option :
         onLab
@@ -199,12 +204,13 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
       this.environment = environment;
       Path subject = options.subject();
       boolean isRole = Files.isDirectory(subject);
-      Path verify = (isRole ? subject : subject.resolveSibling("")).resolve("tests/verify.yml");
+      TestFiles files = TestFiles.of(subject);
+      files.warnOfUnread(List.of("verify"), environment);
       project =
           isRole ? List.of(Path.of("site.yml"), subject.resolve("site.yml")) : List.of(subject);
       ModuleRegistry modules = RunModules.registry(project, options.hosts().project(), environment);
       playbooks = read(subject, modules);
-      verification = Files.exists(verify) ? read(verify, modules) : List.of();
+      verification = files.find("verify").map(file -> read(file, modules)).orElse(List.of());
       runs = new TestRuns(options.hosts(), modules, environment);
       report = new TestReport(environment, options.ignored(), InstantSource.system());
     }

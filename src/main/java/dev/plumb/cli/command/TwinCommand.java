@@ -1,38 +1,17 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ReportFile;
 import dev.plumb.cli.option.ReportOptions;
-import dev.plumb.cli.run.LocalControllerAccess;
-import dev.plumb.cli.run.RunModules;
-import dev.plumb.cli.run.TwinRuns;
-import dev.plumb.cli.run.VarsPrompts;
-import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.engine.RunOptions.Mode;
-import dev.plumb.module.ModuleRegistry;
-import dev.plumb.process.ExitStatus;
-import dev.plumb.process.InterruptHandler;
 import dev.plumb.process.ProcessEnvironment;
-import dev.plumb.project.playbook.Playbook;
-import dev.plumb.tool.twin.BaseFaults;
-import dev.plumb.tool.twin.TwinReport;
-import dev.plumb.tool.twin.TwinTrial;
-import dev.plumb.tool.twin.Twins;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.HostName;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.ParseResult;
 
@@ -47,10 +26,7 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
   /** The hidden option that names the stage of a process. */
   static final String STAGE = "--twin-stage";
 
-  /** Where the stages see their common directory. */
-  private static final Path SHARED = Path.of("/dev/plumb-twins");
-
-  private static final String VARIABLES = "tests/vars.yml";
+  static final String STRICT = "--fail-untested";
 
   /** Returns the project's settings for a stage, and the variables of the test. */
   List<String> defaults(List<String> settings) {
@@ -64,7 +40,10 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
     }
     // The base gets its own variables, and those of the working tree.
     boolean isBase = Flags.text(given, STAGE).filter(stage -> stage.startsWith("base")).isPresent();
-    for (Path file : List.of(beside(VARIABLES), isBase ? SHARED.resolve("vars.yml") : SHARED)) {
+    for (Path file :
+        List.of(
+            files().path("vars"),
+            isBase ? TwinStage.SHARED.resolve("vars.yml") : TwinStage.SHARED)) {
       if (Files.isRegularFile(file)) {
         words.addAll(List.of("--extra-vars", "@" + file));
       }
@@ -78,15 +57,15 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
     return Files.isRegularFile(file) && !Files.isExecutable(file);
   }
 
-  private Path playbook() {
+  Path playbook() {
     return Path.of(Flags.positionals(given).getFirst());
   }
 
-  private Path beside(String file) {
-    return playbook().resolveSibling(file);
+  TestFiles files() {
+    return TestFiles.of(playbook());
   }
 
-  private String revision() {
+  String revision() {
     return Flags.text(given, BASE).orElseThrow();
   }
 
@@ -108,7 +87,10 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
     List<String> words = new ArrayList<>(List.of("--name", lab(), "twins"));
     words.addAll(List.of("--base", revision()));
     words.addAll(systems.getFirst().options());
-    words.addAll(List.of("--vars", beside(VARIABLES).toString(), "--subject", subject()));
+    files().warnOfUnread(List.of("vars", "prepare", "verify"), environment);
+    words.addAll(List.of("--vars", files().path("vars").toString(), "--subject", subject()));
+    words.addAll(List.of("--sources", files().directory().resolve("sources.txt").toString()));
+    files().find("prepare").ifPresent(file -> words.addAll(List.of("--prepare", file.toString())));
     reports.stream()
         .filter(report -> !report.isPrinted())
         .forEach(report -> words.addAll(List.of("--result", report.path().toString())));
@@ -121,7 +103,7 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
     return LabScript.runOwn(words, environment);
   }
 
-  private ReportOptions reporting() {
+  ReportOptions reporting() {
     return ReportOptions.ofFiles(Flags.all(given, "--report"), environment).forReview();
   }
 
@@ -139,7 +121,7 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
     given.matchedOptions().stream()
         .filter(
             option ->
-                !Set.of(BASE, "--report", "--keep", "--color", "--ignore")
+                !Set.of(BASE, STRICT, "--report", "--keep", "--color", "--ignore")
                     .contains(option.longestName()))
         .forEach(option -> parts.add(option.longestName() + option.originalStringValues()));
     return Bytes.utf8(parts.toString()).sha256().hex();
@@ -159,117 +141,5 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
     } catch (IOException _) {
       throw new BadInputException("Linux required", "Twins are containers, which need Linux.");
     }
-  }
-
-  /** Runs one stage, and returns its exit status. */
-  int runStage(String stage) {
-    HostOptions hosts = HostOptions.read(given, Mode.APPLY, environment);
-    try {
-      return runStage(stage, hosts).number();
-    } catch (BadInputException e) {
-      unread(hosts).ifPresent(environment.err()::println);
-      throw e;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private ExitStatus runStage(String stage, HostOptions hosts) throws IOException {
-    Instant began = Instant.now();
-    ModuleRegistry modules = RunModules.registry(List.of(playbook()), hosts.project(), environment);
-    List<Playbook> playbooks = read(playbook(), hosts, modules);
-    Path verify = beside("tests/verify.yml");
-    List<Playbook> verification = Files.exists(verify) ? read(verify, hosts, modules) : List.of();
-    boolean isBase = stage.startsWith("base");
-    Twins twins = stage.equals("choose") ? Twins.NONE : twins();
-    TwinRuns runs =
-        new TwinRuns(
-            playbook(), hosts, modules, twins, isBase ? revision() : "the change", environment);
-    if (stage.equals("choose")) {
-      TwinRuns.Chosen chosen = runs.choose(playbooks, lines("edited"));
-      Files.write(SHARED.resolve("twins"), chosen.twins());
-      Files.write(SHARED.resolve("left-out"), chosen.untested());
-      return ExitStatus.DONE;
-    }
-    BaseFaults faults = new BaseFaults(isBase ? List.of() : lines("faults"));
-    TwinReport report = new TwinReport(twins.names());
-    TwinTrial trial =
-        new TwinTrial(
-            runs,
-            twins,
-            new TwinTrial.Base(revision(), faults, isBase),
-            Flags.all(given, "--ignore"),
-            report);
-    try (InterruptHandler _ =
-        InterruptHandler.listen(runs::interrupt, environment.err()::println)) {
-      if (stage.equals("base-apply")) {
-        trial.prepare(playbooks);
-      } else if (!trial.run(playbooks, verification) && isBase) {
-        Files.write(SHARED.resolve("settled"), List.of());
-      }
-    }
-    if (isBase) {
-      if (stage.equals("base-test")) {
-        Files.write(SHARED.resolve("faults"), faults.lines());
-      }
-      return report.isInterrupted() ? ExitStatus.INTERRUPTED : ExitStatus.DONE;
-    }
-    lines("left-out")
-        .forEach(
-            file ->
-                report.untestedChange(
-                    file + " concerns only hosts without a twin. Name them with --limit."));
-    if (!lines("edited").isEmpty()) {
-      report.noteIfUnchanged();
-    }
-    trial.nameHostsWithoutTwin();
-    unread(hosts).ifPresent(report::untested);
-    lines("notes").forEach(report::untested);
-    ExitStatus status = runs.report(report, revision(), playbooks, reporting(), began);
-    environment
-        .err()
-        .println(
-            status != ExitStatus.DONE
-                ? "Test failed."
-                : report.hasUntestedChange()
-                    ? "Test passed, but a part of the change may be untested."
-                    : "Test passed.");
-    return status;
-  }
-
-  private Optional<String> unread(HostOptions hosts) {
-    return Optional.of(hosts.vault().unread())
-        .filter(files -> !files.isEmpty())
-        .map(
-            files ->
-                "Without a vault password, the secrets of %s are left out. Only %s can replace them."
-                    .formatted(String.join(", ", files), beside(VARIABLES)));
-  }
-
-  private List<Playbook> read(Path file, HostOptions hosts, ModuleRegistry modules) {
-    return new VarsPrompts(environment.prompter(), environment.redaction())
-        .resolve(
-            Wiring.playbooks(
-                List.of(file),
-                modules,
-                hosts.vault(),
-                hosts.project(),
-                hosts.run().extraVars(),
-                new LocalControllerAccess(environment, hosts.vault())),
-            hosts.run().extraVars().keySet());
-  }
-
-  private static Twins twins() throws IOException {
-    Map<HostName, String> addresses = new LinkedHashMap<>();
-    for (String line : lines("addresses")) {
-      String[] fields = line.split("\t", 2);
-      addresses.put(new HostName(fields[0]), fields[1]);
-    }
-    return new Twins(addresses, SHARED.resolve("key").toString());
-  }
-
-  private static List<String> lines(String name) throws IOException {
-    Path file = SHARED.resolve(name);
-    return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 }

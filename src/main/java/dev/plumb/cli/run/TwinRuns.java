@@ -21,14 +21,23 @@ import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.PlaybookLoader;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.RemoteHost;
+import dev.plumb.remote.Request;
+import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.UnreachableException;
 import dev.plumb.report.RunSubject;
+import dev.plumb.tool.twin.EditedFile;
+import dev.plumb.tool.twin.PeerGroups;
 import dev.plumb.tool.twin.TwinChoice;
 import dev.plumb.tool.twin.TwinReport;
 import dev.plumb.tool.twin.TwinTrial;
 import dev.plumb.tool.twin.Twins;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
+import dev.plumb.value.UserName;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,14 +49,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Makes the runs of a test on twins, over a connector that reaches no other host. */
-public final class TwinRuns implements TwinTrial.Runner {
+public class TwinRuns implements TwinTrial.Runner {
   private final Path playbook;
   private final HostOptions hosts;
   private final ModuleRegistry modules;
   private final Twins twins;
   private final String revision;
+  private final Supplier<Set<String>> blocked;
   private final ProcessEnvironment environment;
   private final Connector connector;
   private final LiveInventory inventory;
@@ -62,14 +73,28 @@ public final class TwinRuns implements TwinTrial.Runner {
       ModuleRegistry modules,
       Twins twins,
       String revision,
+      Supplier<Set<String>> blocked,
       ProcessEnvironment environment) {
+    this(playbook, hosts, modules, twins, revision, blocked, environment, Wiring.labConnector());
+  }
+
+  TwinRuns(
+      Path playbook,
+      HostOptions hosts,
+      ModuleRegistry modules,
+      Twins twins,
+      String revision,
+      Supplier<Set<String>> blocked,
+      ProcessEnvironment environment,
+      Connector lab) {
+    this.blocked = blocked;
     this.playbook = playbook;
     this.hosts = hosts;
     this.modules = modules;
     this.twins = twins;
     this.revision = revision;
     this.environment = environment;
-    Connector lab = Wiring.labConnector();
+
     this.connector = target -> connect(target, lab);
     this.inventory =
         Inventories.load(
@@ -115,6 +140,7 @@ public final class TwinRuns implements TwinTrial.Runner {
     Engine engine = engine(_ -> {});
     List<Target> targets = new ArrayList<>();
     Map<HostName, Set<String>> roles = new HashMap<>();
+    List<List<HostName>> peers = new ArrayList<>();
     for (var play :
         engine.newRun(playbooks, inventory, hosts.run(), RunHooks.NONE).resolvePlays()) {
       List<String> names =
@@ -123,6 +149,7 @@ public final class TwinRuns implements TwinTrial.Runner {
               .map(role -> role.name())
               .distinct()
               .toList();
+      int first = targets.size();
       for (var session : play.target().sessions()) {
         session
             .target()
@@ -132,20 +159,37 @@ public final class TwinRuns implements TwinTrial.Runner {
                   roles.computeIfAbsent(target.host(), _ -> new HashSet<>()).addAll(names);
                 });
       }
+      peers.addAll(
+          PeerGroups.of(
+              play.target().play(),
+              targets.subList(first, targets.size()).stream().map(Target::host).toList(),
+              inventory.current()));
     }
     TwinChoice choice =
-        new TwinChoice(inventory.current(), targets.stream().distinct().toList(), roles, edited);
+        new TwinChoice(
+            inventory.current(), targets.stream().distinct().toList(), roles, edited, peers);
     List<HostName> chosen = choice.hosts(hosts.run().limit().isPresent());
     List<List<HostName>> _ =
         engine.hostsOfPlays(playbooks, inventory, limitedTo(chosen), RunHooks.NONE);
-    return new Chosen(choice.describe(chosen), choice.untested(chosen));
+    return new Chosen(
+        choice.describe(chosen),
+        choice.peersWithoutTwin(chosen).stream().map(HostName::value).toList(),
+        choice.realHosts());
   }
 
   /**
    * @param twins their description for the lab
-   * @param untested the edited files that concern only other hosts
+   * @param peers the hosts that twins need, and that have none
+   * @param realHosts the names and addresses that must stay closed
    */
-  public record Chosen(List<String> twins, List<String> untested) {}
+  public record Chosen(List<String> twins, List<String> peers, List<String> realHosts) {}
+
+  /** Returns the real paths of the inventory's sources. */
+  public List<Path> inventoryPaths() {
+    return Inventories.sourcesOrNone(hosts.inventory(), Inventories.DEFAULT, environment).stream()
+        .map(source -> EditedFile.real(Path.of(source)))
+        .toList();
+  }
 
   @Override
   public void run(
@@ -154,8 +198,7 @@ public final class TwinRuns implements TwinTrial.Runner {
       TwinTrial.RunKind kind,
       RunHooks hooks,
       EventSink sink) {
-    environment.err().println("twins: %s of %s".formatted(stage, revision));
-    environment.err().flush();
+    say(stage + " of " + revision);
     inventory.forgetAdditions();
     RunOptions plan = limitedTo(twins.names()).forValidatedPlan();
     Engine engine = engine(sink);
@@ -174,6 +217,35 @@ public final class TwinRuns implements TwinTrial.Runner {
   @Override
   public Playbook read(SourceText text) {
     return new PlaybookLoader(modules).load(text);
+  }
+
+  @Override
+  public void say(String line) {
+    environment.err().println("twins: " + Redaction.withoutControls(line));
+    environment.err().flush();
+  }
+
+  @Override
+  public Optional<String> ask(Target twin, Command question) {
+    try (RemoteHost host = connector.to(twin)) {
+      for (RunAs as : List.of(RunAs.user(UserName.ROOT), RunAs.LOGIN)) {
+        try {
+          if (host.send(Request.ask(as, List.of(question))).answers().getFirst()
+                  instanceof Exec.Exited ended
+              && ended.succeeded()) {
+            return Optional.of(ended.out());
+          }
+        } catch (UnreachableException _) {
+          // The playbook may have taken sudo from its login.
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<String> blocked() {
+    return blocked.get();
   }
 
   @Override
@@ -219,7 +291,8 @@ public final class TwinRuns implements TwinTrial.Runner {
                           : String.join(", ", hosts.inventory())),
                   Wiring.checkout(playbooks, hosts, environment).commitForPeople()
                       + " on top of "
-                      + base));
+                      + base,
+                  Optional.of(report.summary())));
       return ExitStatus.of(report.publish(began, Instant.now(), reports), Mode.APPLY);
     }
   }

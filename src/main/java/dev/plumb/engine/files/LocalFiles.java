@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -66,6 +67,8 @@ public final class LocalFiles {
   /** What earlier tasks of a check would write. */
   private final Set<Path> pending = ConcurrentHashMap.newKeySet();
 
+  private volatile Optional<Consumer<Path>> uses = Optional.empty();
+
   /** A directory with what links in it lead to, and with the links themselves. */
   private record Trees(FileTree followed, FileTree links) {}
 
@@ -80,6 +83,11 @@ public final class LocalFiles {
     this.paths = paths;
     this.observer = observer;
     this.decryption = decryption;
+  }
+
+  /** Sets who learns of each use of a file, and of a whole directory. */
+  public void follow(Consumer<Path> user) {
+    uses = Optional.of(user);
   }
 
   /** Forgets directories, and files that have changed since they were read. */
@@ -103,6 +111,10 @@ public final class LocalFiles {
    * @throws UnknownValueException if an earlier task of a check would change it
    */
   public Path requireKnown(Path path) {
+    // A question about a directory uses none of its files.
+    if (uses.isPresent() && !Files.isDirectory(path)) {
+      uses.get().accept(path);
+    }
     for (Path changed : pending) {
       if (changed.startsWith(path.toAbsolutePath().normalize())) {
         throw new UnknownValueException(
@@ -138,6 +150,7 @@ public final class LocalFiles {
       Content content = decrypts ? file(name, task, play, place) : storedFile(path, place);
       return FileSource.upload(name, content, mode(path, place));
     }
+    uses.ifPresent(user -> user.accept(path));
     Trees found =
         (decrypts ? trees : storedTrees)
             .computeIfAbsent(path, folder -> trees(folder, place, decrypts));
@@ -314,6 +327,7 @@ public final class LocalFiles {
   /** A directory, searched for like a file. */
   public FileTree folder(String name, String ignoreFile, Task task, Play play, Place place) {
     Path path = requireKnown(find(name, "files", task, play, place, Files::isDirectory, paths));
+    uses.ifPresent(user -> user.accept(path));
     return folders.computeIfAbsent(
         path,
         found -> {

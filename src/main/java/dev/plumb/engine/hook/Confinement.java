@@ -1,5 +1,6 @@
 package dev.plumb.engine.hook;
 
+import dev.plumb.engine.vars.InputUses;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Target;
 import dev.plumb.value.HostName;
@@ -17,4 +18,9 @@ public interface Confinement {
 
   /** Returns the hosts outside the plays whose facts a disposable host provides. */
   List<HostName> represented();
+
+  /** Returns who follows what the tasks use. */
+  default Optional<InputUses> uses() {
+    return Optional.empty();
+  }
 }

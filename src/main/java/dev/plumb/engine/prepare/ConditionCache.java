@@ -195,6 +195,11 @@ final class ConditionCache {
     }
 
     @Override
+    public void noteMember(String path, String name, Value member) {
+      scope.noteMember(path, name, member);
+    }
+
+    @Override
     public List<String> folders() {
       noteVarying();
       return scope.folders();

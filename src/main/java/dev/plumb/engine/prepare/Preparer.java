@@ -123,7 +123,7 @@ public final class Preparer {
 
   public PreparedTask prepare(TaskInstance instance, HostVars host, Moment moment) {
     try {
-      return new Preparation(instance, host, moment).prepare();
+      return followed(instance, host, new Preparation(instance, host, moment)::prepare);
     } catch (OutOfMemoryError _) {
       throw new BadInputException(
           "Out of memory",
@@ -150,11 +150,21 @@ public final class Preparer {
             || instance.task().has(ModuleTrait.SETS_VARIABLES))) {
       return early;
     }
-    return new Preparation(instance, host, Moment.NOW)
-        .loopItem(
-            index,
-            early.item(),
-            () -> loop.items().stream().flatMap(item -> item.item().stream()).toList());
+    return followed(
+        instance,
+        host,
+        () ->
+            new Preparation(instance, host, Moment.NOW)
+                .loopItem(
+                    index,
+                    early.item(),
+                    () -> loop.items().stream().flatMap(item -> item.item().stream()).toList()));
+  }
+
+  private <T> T followed(TaskInstance instance, HostVars host, Supplier<T> work) {
+    return run.uses().isPresent()
+        ? run.uses().get().preparing(host.host(), instance.task(), work)
+        : work.get();
   }
 
   /** Prepares a task as if its unknown conditions held. */

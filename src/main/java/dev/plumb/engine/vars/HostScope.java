@@ -181,12 +181,26 @@ public final class HostScope implements Scope {
   @Override
   public Optional<Value> lookup(String name) {
     Optional<Value> found = strongest(name);
+    noteUse(name, found);
     return run.mergesMappings()
             && found.orElse(null) instanceof Value.Entries mapping
             && !RunVars.MAGIC_VARIABLES.contains(name)
             && !local.containsKey(name)
         ? Optional.of(mergedWithWeaker(name, mapping))
         : found;
+  }
+
+  @Override
+  public void noteMember(String path, String name, Value member) {
+    if (run.uses().isPresent() && (path.startsWith(HOSTVARS) || path.equals("vars"))) {
+      noteUse(name, Optional.of(member));
+    }
+  }
+
+  private void noteUse(String name, Optional<Value> found) {
+    if (run.uses().isPresent()) {
+      run.uses().get().variable(host.host(), task, name, found);
+    }
   }
 
   /** Merges the mappings that all levels have under a name. */

@@ -106,6 +106,7 @@ public final class RunVars {
   private volatile Inventory inventory;
   private volatile ControlPaths paths = ControlPaths.LOCAL;
   private volatile Optional<KeptValues> kept = Optional.empty();
+  private volatile Optional<InputUses> uses = Optional.empty();
   private volatile BooleanSupplier hidesCheckMode = () -> false;
   private volatile boolean hasHiddenCheckMode;
   private volatile Value groups;
@@ -183,6 +184,14 @@ public final class RunVars {
   /** Sets the time and the random values of a plan. */
   public void keep(KeptValues values) {
     kept = Optional.of(values);
+  }
+
+  public void follow(InputUses observer) {
+    uses = Optional.of(observer);
+  }
+
+  public Optional<InputUses> uses() {
+    return uses;
   }
 
   /** Tells the plays of a playbook that is imported twice apart. */

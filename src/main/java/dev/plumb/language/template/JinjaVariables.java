@@ -250,6 +250,9 @@ final class JinjaVariables {
       if (found.isEmpty() && entries.open()) {
         throw new UnknownValueException("\"" + path + "." + name + "\" depends on an earlier task");
       }
+      if (found.isPresent()) {
+        rendering.scope().noteMember(path, name, found.get());
+      }
       return found;
     }
 

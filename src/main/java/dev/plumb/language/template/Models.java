@@ -82,6 +82,7 @@ final class Models {
         found = rendering.scope().complete(value, path, Optional.of(key)).map().get(key);
       }
       if (found != null) {
+        rendering.scope().noteMember(path, key, found);
         return rendering.model(found, path + "." + key);
       }
       if (value.open()) {

@@ -35,6 +35,13 @@ public interface Scope {
     return Optional.empty();
   }
 
+  /**
+   * Called for each member of a mapping that a template reads.
+   *
+   * @param path how the template refers to the mapping
+   */
+  default void noteMember(String path, String name, Value member) {}
+
   /** Returns the folders in which files of the control machine are searched, in order. */
   default List<String> folders() {
     return List.of(lookup("playbook_dir").map(Value::toString).orElse("."));

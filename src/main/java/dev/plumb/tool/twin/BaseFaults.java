@@ -2,82 +2,140 @@ package dev.plumb.tool.twin;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.json.JsonReader;
+import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Value;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * What fails on the base revision. A task is known by its text, which a change does not alter by
- * moving it. Thread-safe.
- */
+/** What does not work on the twins with the base revision. Thread-safe. */
 public final class BaseFaults {
-  private static final String OUTAGE = "outage ";
+  /** Times, process IDs, sizes and the names of temporary files differ from run to run. */
+  private static final Pattern VARYING =
+      Pattern.compile(
+          "(?<=\\btmp[./-]?|\\.plumb[.-])[\\w.-]+|\\b[0-9a-f]{8,}\\b|\\d+(\\.\\d+)? ?m?s\\b|\\d+"
+              + "|\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)\\b");
 
-  private final Set<String> keys;
+  /** The kinds of entries. */
+  enum Kind {
+    /** Has the task's text, its name, and the lines of its error. */
+    FAILURE,
+    /** Has the task's text and its name. */
+    REPETITION,
+    /** Has the title of a service that is down. */
+    SERVICE,
+    UNREACHABLE,
+    /** Has a sentence about something that a twin lacks. */
+    LACK
+  }
+
+  /** How a failure relates to those of the base. */
+  enum Match {
+    NONE,
+    OTHER_CAUSE,
+    SAME_CAUSE
+  }
+
+  private final Set<List<String>> entries = new LinkedHashSet<>();
 
   /**
    * @param lines the result of {@link #lines}
    */
   public BaseFaults(Collection<String> lines) {
-    this.keys = new ConcurrentSkipListSet<>(lines);
+    for (String line : lines) {
+      if (JsonReader.read(line).orElse(null) instanceof Value.Items fields) {
+        entries.add(fields.list().stream().map(Value::toString).toList());
+      }
+    }
   }
 
-  public List<String> lines() {
-    return List.copyOf(keys);
+  public synchronized List<String> lines() {
+    return entries.stream().map(fields -> JsonWriter.write(Value.texts(fields))).toList();
   }
 
-  void add(TaskResult failure) {
-    keys.add(key(failure.host(), failure.place(), ""));
-    keys.add(key(failure));
+  synchronized void add(Kind kind, HostName host, List<String> fields) {
+    entries.add(Stream.concat(Stream.of(kind.name(), host.value()), fields.stream()).toList());
   }
 
-  void add(Outage outage) {
-    keys.add(key(outage));
+  synchronized List<List<String>> of(Kind kind, HostName host) {
+    return entries.stream()
+        .filter(each -> each.getFirst().equals(kind.name()) && each.get(1).equals(host.value()))
+        .map(each -> each.subList(2, each.size()))
+        .toList();
   }
 
-  void addUntested(TaskResult task) {
-    keys.add(key(task.host(), task.place(), "untested"));
+  synchronized boolean has(Kind kind) {
+    return entries.stream().anyMatch(each -> each.getFirst().equals(kind.name()));
   }
 
-  boolean hasUntested(TaskResult task) {
-    return keys.contains(key(task.host(), task.place(), "untested"));
-  }
-
-  /** Returns whether a task fails there in any way. */
-  boolean has(HostName host, Place task) {
-    return keys.contains(key(host, task, ""));
-  }
-
-  /** Returns whether a task fails there for the same item, with the same kind of error. */
-  boolean has(TaskResult failure) {
-    return keys.contains(key(failure));
-  }
-
-  boolean has(Outage outage) {
-    return keys.contains(key(outage));
-  }
-
-  boolean hasOutage() {
-    return keys.stream().anyMatch(key -> key.startsWith(OUTAGE));
-  }
-
-  private static String key(Outage outage) {
-    return OUTAGE + outage.host() + " " + outage.service();
-  }
-
-  private static String key(TaskResult failure) {
-    return key(
+  void addFailure(TaskResult failure) {
+    add(
+        Kind.FAILURE,
         failure.host(),
-        failure.place(),
-        failure.title() + "\n" + failure.problem().map(Diagnostic::summary).orElse(""));
+        Stream.concat(identity(failure).stream(), cause(failure).stream()).toList());
   }
 
-  private static String key(HostName host, Place task, String more) {
+  void addRepetition(TaskResult change) {
+    add(Kind.REPETITION, change.host(), identity(change));
+  }
+
+  boolean repeats(TaskResult change) {
+    List<String> task = identity(change);
+    return of(Kind.REPETITION, change.host()).stream().anyMatch(each -> isSameTask(each, task));
+  }
+
+  /**
+   * @param isHidden whether the error has no text, so that it says nothing about another task
+   */
+  Match match(TaskResult failure, boolean isHidden) {
+    List<String> task = identity(failure);
+    List<String> cause = cause(failure);
+    List<List<String>> all = of(Kind.FAILURE, failure.host());
+    // Each run of the base shows another part of a log.
+    Set<String> own =
+        all.stream()
+            .filter(each -> isSameTask(each, task))
+            .flatMap(List::stream)
+            .collect(Collectors.toSet());
+    if (own.containsAll(cause)
+        || (!isHidden && all.stream().anyMatch(each -> each.containsAll(cause)))) {
+      return Match.SAME_CAUSE;
+    }
+    return own.isEmpty() ? Match.NONE : Match.OTHER_CAUSE;
+  }
+
+  /** A task stays the same if it is moved or renamed, or if it is edited under its name. */
+  private static boolean isSameTask(List<String> one, List<String> other) {
+    return one.get(0).equals(other.get(0)) || one.get(1).equals(other.get(1));
+  }
+
+  private static List<String> identity(TaskResult result) {
+    String text = text(result.place());
+    // A task without a name has that of its module.
+    boolean isNamed = !result.task().endsWith(result.module());
+    return List.of(
+        digest(text),
+        digest(isNamed ? result.place().source().name() + "\n" + result.task() : text));
+  }
+
+  private static List<String> cause(TaskResult failure) {
+    Diagnostic problem = failure.problem().orElseThrow();
+    return (problem.summary() + "\n" + problem.detail())
+        .lines()
+        .map(line -> digest(VARYING.matcher(line.strip()).replaceAll("")))
+        .distinct()
+        .toList();
+  }
+
+  private static String text(Place task) {
     List<String> lines = task.source().lines();
     StringBuilder text = new StringBuilder();
     for (int at = task.line() - 1; task.known() && at < lines.size(); at++) {
@@ -86,11 +144,14 @@ public final class BaseFaults {
         if (at >= task.line() && line.length() - line.stripLeading().length() < task.column() - 1) {
           break;
         }
-        text.append(line.strip()).append('\n');
+        text.append(
+            line.strip().replaceFirst("^- +", "").replaceFirst("^name:.*|(?<=^\\{)name:[^,]*", ""));
       }
     }
-    return Bytes.utf8(String.join("\n", host.value(), task.source().name(), text, more))
-        .sha256()
-        .hex();
+    return text.isEmpty() ? task.toString() : text.toString();
+  }
+
+  private static String digest(String text) {
+    return Bytes.utf8(text).sha256().hex().substring(0, 16);
   }
 }

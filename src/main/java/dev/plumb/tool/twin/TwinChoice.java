@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,17 +21,22 @@ import java.util.stream.Stream;
  * @param targets the logins of all plays on all their hosts
  * @param roles the names of the roles in each host's plays
  * @param edited the files in which the working tree differs from the base
+ * @param peers the sets of hosts that need each other
  */
 public record TwinChoice(
     Inventory inventory,
     List<Target> targets,
     Map<HostName, Set<String>> roles,
-    List<String> edited) {
-  private static final int LAB_SIZE = 3;
+    List<String> edited,
+    List<List<HostName>> peers) {
+  private static final int MAX_KINDS = 3;
+
+  /** The size of a lab of twins. */
+  public static final int MAX_TWINS = 8;
 
   /**
    * Returns a host for each edited file that concerns only some, and then one for each set of
-   * groups, preferring those with the most groups of their own.
+   * groups, preferring those with the most groups of their own. Their peers follow, if all fit.
    *
    * @param isLimited whether the user has chosen the hosts, so that equal ones count too
    * @throws BadInputException if no play has a host of the inventory
@@ -60,7 +64,7 @@ public record TwinChoice(
     List<HostName> chosen = new ArrayList<>();
     Map<HostName, Set<String>> edits = new HashMap<>();
     open.forEach(host -> edits.put(host, edits(host, groups.getOrDefault(host, Set.of()))));
-    while (chosen.size() < LAB_SIZE && !open.isEmpty()) {
+    while (chosen.size() < MAX_KINDS && !open.isEmpty()) {
       HostName next =
           Collections.max(
               open,
@@ -81,20 +85,44 @@ public record TwinChoice(
       chosen.add(next);
       open.remove(next);
     }
+    for (List<HostName> members : peers) {
+      List<HostName> missing = members.stream().filter(Set.copyOf(open)::contains).toList();
+      if (!Collections.disjoint(members, chosen) && chosen.size() + missing.size() <= MAX_TWINS) {
+        chosen.addAll(missing);
+        open.removeAll(missing);
+      }
+    }
     // The kept state depends on their order.
     return inventory.hosts().stream().filter(chosen::contains).toList();
   }
 
-  /** Returns the edited files that concern a host of the plays, but no twin. */
-  public List<String> untested(List<HostName> twins) {
-    Map<HostName, Set<String>> groups = Twins.groups(inventory);
-    Set<String> files = new TreeSet<>();
-    targets.stream()
-        .map(Target::host)
+  /** Returns the peers of twins that have none themselves. */
+  public List<HostName> peersWithoutTwin(List<HostName> twins) {
+    return peers.stream()
+        .filter(members -> !Collections.disjoint(members, twins))
+        .flatMap(List::stream)
+        .filter(host -> !twins.contains(host) && !Inventory.isLoopback(host.value()))
         .distinct()
-        .forEach(host -> files.addAll(edits(host, groups.getOrDefault(host, Set.of()))));
-    twins.forEach(twin -> files.removeAll(edits(twin, groups.getOrDefault(twin, Set.of()))));
-    return List.copyOf(files);
+        .toList();
+  }
+
+  /** Returns the names and addresses of the inventory's hosts, which no twin may reach. */
+  public List<String> realHosts() {
+    Stream<String> written =
+        inventory.vars().values().stream()
+            .flatMap(
+                vars ->
+                    Stream.of("ansible_host", "ansible_ssh_host")
+                        .flatMap(name -> Stream.ofNullable(vars.get(name))))
+            .map(Object::toString);
+    return Stream.of(
+            inventory.hosts().stream().map(HostName::value),
+            targets.stream().map(Target::address),
+            written)
+        .flatMap(each -> each)
+        .filter(word -> word.matches("[\\w:][\\w.:-]*"))
+        .distinct()
+        .toList();
   }
 
   private Set<String> edits(HostName host, Set<String> groups) {

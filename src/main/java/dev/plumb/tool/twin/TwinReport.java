@@ -11,26 +11,38 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.report.MarkdownReport;
+import dev.plumb.report.TestSummary;
+import dev.plumb.report.TestSummary.Verdict;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What a change has done and broken on the twins, as the events of one run. */
 public final class TwinReport {
+  private static final int MAX_EDITS = 30;
+
   private final List<HostName> twins;
   private final List<TaskResult> rows = new ArrayList<>();
   private final List<ValidationResult> validations = new ArrayList<>();
   private final List<Outage> outages = new ArrayList<>();
   private final Set<Diagnostic> warnings = new LinkedHashSet<>();
   private final Set<Object> noted = new HashSet<>();
+  private final List<String> edits = new ArrayList<>();
+  private final Set<String> lacks = new LinkedHashSet<>();
+  private final Set<Place> routine = new HashSet<>();
+  private final Set<HostName> lockedOut = new HashSet<>();
+  private List<String> newSources = List.of();
   private boolean isInterrupted;
 
   public TwinReport(List<HostName> twins) {
@@ -43,35 +55,96 @@ public final class TwinReport {
   }
 
   /** Adds a task that the test has left out, once for all its stages and items. */
-  void untested(TaskResult task, String predicate, boolean isNew) {
-    if (noted.add(List.of(task.host(), task.place()))) {
+  void untested(TaskResult task, String predicate) {
+    note(MarkdownReport.UNTESTED, task, predicate);
+  }
+
+  /** Adds a task that changes a twin whatever the change is. */
+  void routine(TaskResult task, String predicate) {
+    routine.add(task.place());
+    untested(task, predicate);
+  }
+
+  /** Adds a task whose failure may be the change's. */
+  void untestedChange(TaskResult task, String predicate) {
+    note(MarkdownReport.UNTESTED_CHANGE, task, predicate);
+  }
+
+  private void note(String summary, TaskResult task, String predicate) {
+    if (noted.add(List.of(summary, task.host(), task.place()))) {
       warnings.add(
           Diagnostic.warning(
-              isNew ? MarkdownReport.UNTESTED_CHANGE : MarkdownReport.UNTESTED,
+              summary,
               task.place().withoutText(),
               "\"%s\" on %s %s".formatted(task.label(), task.host(), predicate)));
     }
   }
 
   /** Adds a sentence about a part of the change that the test has left out. */
-  public void untestedChange(String sentence) {
+  void untestedChange(String sentence) {
     warnings.add(Diagnostic.warning(MarkdownReport.UNTESTED_CHANGE, Place.NONE, sentence));
   }
 
-  /** For a working tree that differs from the base. */
-  public void noteIfUnchanged() {
-    if (!isOver() && rows.stream().noneMatch(row -> row.status() == Status.CHANGED)) {
-      untestedChange(
-          "No twin has changed. If the change is for other hosts, name them with --limit.");
+  /**
+   * @param doubt why it is not tested
+   */
+  void add(Edit edit, Optional<String> doubt) {
+    edits.add(edit.title() + doubt.map(_ -> ": not tested").orElse(""));
+    doubt.ifPresent(
+        why ->
+            warnings.add(
+                Diagnostic.warning(
+                    MarkdownReport.UNTESTED_CHANGE,
+                    Place.NONE,
+                    "T%s is not tested. %s".formatted(edit.title().substring(1), why))));
+  }
+
+  /** Adds a sentence about something that the twins need for a better test. */
+  public void lack(String sentence) {
+    lacks.add(sentence);
+  }
+
+  /** Sets the names that the change lets twins reach. */
+  public void newSources(List<String> names) {
+    newSources = names;
+  }
+
+  void lockedOut(HostName twin, String base) {
+    lockedOut.add(twin);
+    untestedChange(
+        "%s already leaves %s unreachable. If it forbids the login, set another ansible_user in tests/vars.yml."
+            .formatted(base, twin));
+  }
+
+  /** Returns whether nothing has failed, and nothing was left out. */
+  public boolean isEmpty() {
+    return !isOver() && warnings.isEmpty();
+  }
+
+  /** Adds that the playbook which prepares the twins has not run whole. */
+  public void unprepared(String file) {
+    untestedChange(
+        "%s has not run whole, so the test has not begun. Each of its tasks must run on a twin, and succeed."
+            .formatted(file));
+  }
+
+  public TestSummary summary() {
+    boolean hasFailed =
+        isInterrupted
+            || rows.stream()
+                .anyMatch(row -> row.problem().isPresent() && !lockedOut.contains(row.host()));
+    boolean hasDoubt =
+        warnings.stream().anyMatch(each -> each.summary().equals(MarkdownReport.UNTESTED_CHANGE));
+    List<String> shown = new ArrayList<>(edits.subList(0, Math.min(edits.size(), MAX_EDITS)));
+    if (edits.size() > MAX_EDITS) {
+      shown.add((edits.size() - MAX_EDITS) + " more");
     }
-  }
-
-  public boolean hasUntestedChange() {
-    return warnings.stream().anyMatch(TwinReport::isUntestedChange);
-  }
-
-  private static boolean isUntestedChange(Diagnostic warning) {
-    return warning.summary().equals(MarkdownReport.UNTESTED_CHANGE);
+    return new TestSummary(
+        hasFailed ? Verdict.FAILED : hasDoubt ? Verdict.NOT_TESTED : Verdict.PASSED,
+        newSources,
+        shown,
+        List.copyOf(lacks),
+        Set.copyOf(routine));
   }
 
   void add(TaskResult row) {
@@ -107,6 +180,12 @@ public final class TwinReport {
   /** Sends the events, and returns the last one. */
   public Event.RunEnded publish(Instant began, Instant now, EventSink sink) {
     sink.accept(new Event.RunStarted("", "test", began));
+    if (!newSources.isEmpty()) {
+      sink.accept(
+          new Event.Warned(
+              Diagnostic.warning(
+                  "More sources allowed", Place.NONE, summary().newSourcesSentence())));
+    }
     TaskResult previous = null;
     for (TaskResult row : rows) {
       if (previous == null || !previous.play().equals(row.play())) {
@@ -127,7 +206,15 @@ public final class TwinReport {
       sink.accept(new Event.TaskEnded(row, false));
       previous = row;
     }
-    warnings.forEach(warning -> sink.accept(new Event.Warned(warning)));
+    // A terminal shows its last lines.
+    Stream.concat(
+            warnings.stream()
+                .sorted(
+                    Comparator.comparing(
+                        each -> each.summary().equals(MarkdownReport.UNTESTED_CHANGE))),
+            lacks.stream()
+                .map(each -> Diagnostic.warning("Twins lack something", Place.NONE, each)))
+        .forEach(warning -> sink.accept(new Event.Warned(warning)));
     if (!validations.isEmpty()) {
       sink.accept(new Event.Validated(validations));
     }

@@ -20,12 +20,13 @@ import java.util.regex.Pattern;
  * The lab hosts that take the places of inventory hosts.
  *
  * @param addresses those of the twins, by the names that they share with their hosts
+ * @param aliases the DNS names that lead to one twin each, with its address
  * @param key the file of the lab's private key
  */
-public record Twins(Map<HostName, String> addresses, String key) {
+public record Twins(Map<HostName, String> addresses, Map<String, String> aliases, String key) {
 
   /** For a project whose twins are not chosen yet. */
-  public static final Twins NONE = new Twins(Map.of(), "");
+  public static final Twins NONE = new Twins(Map.of(), Map.of(), "");
 
   /** Each of them costs a connection if a template lists the facts of all hosts. */
   private static final int MAX_REPRESENTED = 50;
@@ -65,6 +66,25 @@ public record Twins(Map<HostName, String> addresses, String key) {
     return represented;
   }
 
+  /**
+   * @param addresses a line for each twin, with its name and its address
+   * @param described the lines of {@link TwinChoice#describe}
+   */
+  public static Twins read(List<String> addresses, List<String> described, String key) {
+    Map<HostName, String> twins = new LinkedHashMap<>();
+    Map<String, String> aliases = new HashMap<>();
+    for (int at = 0; at < addresses.size(); at++) {
+      String[] fields = addresses.get(at).split("\t", 2);
+      twins.put(new HostName(fields[0]), fields[1]);
+      for (String name : described.get(at).split("\t", -1)[3].split(" ", -1)) {
+        // Hosts behind one name differ in their ports.
+        aliases.merge(name, fields[1], (_, _) -> "");
+      }
+    }
+    aliases.values().removeIf(String::isEmpty);
+    return new Twins(twins, aliases, key);
+  }
+
   public List<HostName> names() {
     return List.copyOf(addresses.keySet());
   }
@@ -84,7 +104,7 @@ public record Twins(Map<HostName, String> addresses, String key) {
                           ? Value.text("stand-in-for-a-secret")
                           : ARGUMENTS.matcher(name).matches() ? Value.text("") : value);
               Optional.ofNullable(addresses.get(represented.getOrDefault(host, host)))
-                  .map(Value::text)
+                  .map(address -> written(real, address))
                   .ifPresent(
                       address -> {
                         vars.put("ansible_host", address);
@@ -97,9 +117,18 @@ public record Twins(Map<HostName, String> addresses, String key) {
     return new Inventory(inventory.hosts(), inventory.groups(), all);
   }
 
-  /** Returns the login of the lab for a target at the address of a twin. */
+  /** A name stays, because playbooks also use it as the host's own. */
+  private Value written(Map<String, Value> vars, String address) {
+    Value name = vars.get("ansible_host");
+    return name != null && address.equals(aliases.get(name.toString()))
+        ? name
+        : Value.text(address);
+  }
+
+  /** Returns the login of the lab for a target at the address or the name of a twin. */
   public Optional<Target> login(Target target) {
-    if (target.kind() != Target.Kind.SSH || !addresses.containsValue(target.address())) {
+    String address = aliases.getOrDefault(target.address(), target.address());
+    if (target.kind() != Target.Kind.SSH || !addresses.containsValue(address)) {
       return Optional.empty();
     }
     LoginOptions login =
@@ -115,7 +144,7 @@ public record Twins(Map<HostName, String> addresses, String key) {
             target.login().connectTimeout(),
             List.of());
     return Optional.of(
-        new Target(target.host(), target.kind(), target.address(), login, BecomeOptions.SUDO));
+        new Target(target.host(), target.kind(), address, login, BecomeOptions.SUDO));
   }
 
   /** Returns the pattern of the hosts that run plays: the twins, and the control machine. */

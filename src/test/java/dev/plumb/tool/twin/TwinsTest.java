@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TwinsTest {
   private final Inventory inventory;
+  private List<List<HostName>> peers = List.of();
 
   TwinsTest(@TempDir Path folder) throws IOException {
     inventory =
@@ -49,7 +50,7 @@ class TwinsTest {
     List<Target> targets =
         List.of(hosts).stream().map(host -> target(host, Target.Kind.SSH, host)).toList();
     return new TwinChoice(
-        inventory, targets, Map.of(new HostName("mail1"), Set.of("exim")), edited);
+        inventory, targets, Map.of(new HostName("mail1"), Set.of("exim")), edited, peers);
   }
 
   @Test
@@ -58,10 +59,32 @@ class TwinsTest {
     assertThat(choice(List.of("host_vars/web2.yml", "roles/exim/files/a"), hosts).hosts(false))
         .map(HostName::value)
         .containsExactly("web2", "web3", "mail1");
-    assertThat(
-            choice(List.of("group_vars/db/a.yml", "group_vars/web.yml", "README"), hosts)
-                .untested(List.of(new HostName("web1"))))
-        .containsExactly("group_vars/db/a.yml");
+  }
+
+  @Test
+  void addsThePeersOfATwinIfAllFit() {
+    String[] hosts = {"web1", "web2", "web3", "db1", "mail1"};
+    peers = List.of(inventory.groups().get("web"));
+    assertThat(chosen(false, hosts)).containsExactly(hosts);
+    assertThat(chosen(true, "web1", "db1")).containsExactly("web1", "db1");
+    assertThat(choice(List.of(), "web1").peersWithoutTwin(List.of(new HostName("web1"))))
+        .map(HostName::value)
+        .containsExactly("web2", "web3");
+  }
+
+  @Test
+  void keepsANameThatLeadsToOneTwin() {
+    List<String> addresses = List.of("web1\tone", "db1\ttwo");
+    Twins twins =
+        Twins.read(addresses, List.of("web1\t22\troot\tweb1 real", "db1\t22\troot\tdb1"), "key");
+    assertThat(twins.redirect(inventory).vars().get(new HostName("web1")).get("ansible_host"))
+        .hasToString("real");
+    assertThat(twins.login(target("web1", Target.Kind.SSH, "real")).orElseThrow().address())
+        .isEqualTo("one");
+    Twins shared =
+        Twins.read(addresses, List.of("web1\t22\troot\treal", "db1\t22\troot\treal"), "key");
+    assertThat(shared.redirect(inventory).vars().get(new HostName("web1")).get("ansible_host"))
+        .hasToString("one");
   }
 
   private List<String> chosen(boolean isLimited, String... hosts) {
@@ -78,7 +101,7 @@ class TwinsTest {
 
   @Test
   void logsInOnlyAtTheAddressOfATwin() {
-    Twins twins = new Twins(Map.of(new HostName("web1"), "twin"), "key");
+    Twins twins = new Twins(Map.of(new HostName("web1"), "twin"), Map.of(), "key");
     Map<HostName, ? extends Map<String, ?>> vars = twins.redirect(inventory).vars();
 
     assertThat(vars.get(new HostName("web1")))

@@ -1,0 +1,140 @@
+package dev.plumb.tool.twin;
+
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.ResultCause;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.outage.ServiceStatus;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.HostName;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What one task has used and done on one host. {@link Traces} guards it. */
+final class Trace {
+  private static final Pattern ADDRESS = Pattern.compile("://(?:[^/@\\s]*@)?([\\w.-]+)");
+
+  /**
+   * The definition of a variable that a task has read.
+   *
+   * @param file empty if it is undefined or computed
+   */
+  record Definition(String name, Optional<Path> file, String place, int firstLine, int lastLine) {}
+
+  final HostName host;
+  final Place place;
+  final Path file;
+  final Set<Definition> variables = new HashSet<>();
+  final Set<Path> files = new HashSet<>();
+
+  /** The paths on the host that it writes. */
+  final Set<String> paths = new HashSet<>();
+
+  /** The parts of all its paths, and the names of its resources. */
+  final Set<String> words = new HashSet<>();
+
+  /** The services and packages that it keeps. */
+  final Set<String> provided = new HashSet<>();
+
+  /** The hosts of the URLs in its arguments. */
+  final Set<String> sources = new HashSet<>();
+
+  /** The arguments of the calls that have not succeeded, with their secrets. Never shown. */
+  final List<String> arguments = new ArrayList<>();
+
+  Optional<Task> task = Optional.empty();
+  Optional<TaskInstance> instance = Optional.empty();
+  String name = "";
+
+  /** Its position among the tasks that have ended; 0 until then. */
+  int order;
+
+  boolean hasSucceeded;
+  boolean hasChanged;
+  boolean hasUndeclaredReach;
+
+  /** Why it was skipped, or its failure ignored. */
+  Optional<String> omission = Optional.empty();
+
+  /** Sentences on why it could not do its work on the twin, and on the remedy. */
+  Optional<String> obstacle = Optional.empty();
+
+  Trace(HostName host, Place place, Path file) {
+    this.host = host;
+    this.place = place;
+    this.file = file;
+  }
+
+  void add(ModuleCall<?, ?> call, TaskResult result) {
+    instance = Optional.of(call.instance());
+    task = Optional.of(call.instance().task());
+    Footprint footprint = call.footprint();
+    hasUndeclaredReach |=
+        footprint.reach() == Footprint.Reach.UNDECLARED || call.mayReachOtherHosts();
+    for (PathUse use : footprint.paths()) {
+      words.addAll(List.of(use.path().value().split("[/.]")));
+      if (use.changes()) {
+        paths.add(use.path().value());
+      }
+    }
+    for (var use : footprint.resources()) {
+      String name = ServiceStatus.stem(use.resource().name());
+      words.add(name);
+      if (use.manages()
+          && Set.of(Resource.PACKAGE, Resource.RUNNING_SERVICE).contains(use.resource().kind())) {
+        provided.add(name);
+      }
+    }
+    String text = Canonical.text(call.spec());
+    ADDRESS.matcher(text).results().forEach(url -> sources.add(url.group(1)));
+    if (result.problem().isPresent() || result.hasCause(ResultCause.Kind.LEFT_OUT)) {
+      arguments.add(text);
+    }
+  }
+
+  void add(TaskResult result) {
+    name = result.task();
+    hasChanged |= result.status() == Status.CHANGED;
+    hasSucceeded |= result.status() == Status.CHANGED || result.status() == Status.OK;
+    if (result.status() == Status.SKIPPED) {
+      omission = Optional.of(result.message().orElse("it has nothing to do"));
+    } else if (result.problem().isPresent()) {
+      omission = Optional.of("it fails, which the playbook accepts");
+    }
+  }
+
+  String label() {
+    return "\"%s\" on %s".formatted(name, host);
+  }
+
+  boolean isHandler() {
+    return instance.filter(TaskInstance::isHandler).isPresent();
+  }
+
+  boolean notifies(Trace handler) {
+    return hasChanged
+        && handler.isHandler()
+        && task.stream()
+            .flatMap(own -> own.notifies().stream())
+            .map(Object::toString)
+            .anyMatch(
+                notification ->
+                    handler.instance.orElseThrow().isCalled(notification, handler.name)
+                        || handler.task.orElseThrow().listen().contains(notification));
+  }
+
+  Optional<String> role() {
+    return task.flatMap(own -> own.location().role()).map(role -> role.name());
+  }
+}
