@@ -173,6 +173,10 @@ redirect_to_sources() {
     # What the filter accepts takes its usual way, and what stays closed is refused before a connection exists.
     iptables -w -S "$tables_chain" | sed -n "s/^-A $tables_chain \(-d .*--dport .*\) -j ACCEPT\$/-A $chain \1 -j RETURN/p"
     sed "s/.*/-A $chain -d & -j RETURN/" "$sources_dir/closed-addresses"
+    # A project may name other resolvers.
+    for protocol in udp tcp; do
+      echo "-A $chain -p $protocol --dport 53 -j DNAT --to-destination $gateway:$resolver_port"
+    done
     cut -d: -f2 "$sources_dir/entries" | sort -nu | while read -r port; do
       echo "-A $chain -p tcp --dport $port -j DNAT --to-destination $gateway:$proxy_port"
     done
