@@ -16,7 +16,8 @@ public final class StepFailure {
   private static final int MAX_OUTPUT_LINES = 20;
   private static final int MAX_OUTPUT_LENGTH = 4000;
 
-  private static final String COMPLETED =
+  /** Begins the part of an error that does not describe its cause. */
+  public static final String COMPLETED =
       "\nThese steps completed before it and remain in effect:\n";
 
   private StepFailure() {}

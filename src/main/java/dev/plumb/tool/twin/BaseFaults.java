@@ -3,12 +3,14 @@ package dev.plumb.tool.twin;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.session.StepFailure;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +34,8 @@ public final class BaseFaults {
     REPETITION,
     /** Has the title of a service that is down. */
     SERVICE,
+    /** Has the lines that services which are down have logged. */
+    LOG,
     UNREACHABLE,
     /** Has a sentence about something that a twin lacks. */
     LACK
@@ -83,6 +87,10 @@ public final class BaseFaults {
         Stream.concat(identity(failure).stream(), cause(failure).stream()).toList());
   }
 
+  void addLogs(HostName host, String text) {
+    add(Kind.LOG, host, digests(text));
+  }
+
   void addRepetition(TaskResult change) {
     add(Kind.REPETITION, change.host(), identity(change));
   }
@@ -99,14 +107,16 @@ public final class BaseFaults {
     List<String> task = identity(failure);
     List<String> cause = cause(failure);
     List<List<String>> all = of(Kind.FAILURE, failure.host());
-    // Each run of the base shows another part of a log.
     Set<String> own =
         all.stream()
             .filter(each -> isSameTask(each, task))
             .flatMap(List::stream)
             .collect(Collectors.toSet());
-    if (own.containsAll(cause)
-        || (!isHidden && all.stream().anyMatch(each -> each.containsAll(cause)))) {
+    // Each run shows another part of a log.
+    Set<String> unknown = new HashSet<>(cause);
+    of(Kind.LOG, failure.host()).forEach(log -> log.forEach(unknown::remove));
+    if (own.containsAll(unknown)
+        || (!isHidden && all.stream().anyMatch(each -> each.containsAll(unknown)))) {
       return Match.SAME_CAUSE;
     }
     return own.isEmpty() ? Match.NONE : Match.OTHER_CAUSE;
@@ -128,8 +138,12 @@ public final class BaseFaults {
 
   private static List<String> cause(TaskResult failure) {
     Diagnostic problem = failure.problem().orElseThrow();
-    return (problem.summary() + "\n" + problem.detail())
-        .lines()
+    // What a task has done before its failure depends on the state that it has found.
+    return digests(problem.summary() + "\n" + problem.detail().split(StepFailure.COMPLETED, 2)[0]);
+  }
+
+  private static List<String> digests(String text) {
+    return text.lines()
         .map(line -> digest(VARYING.matcher(line.strip()).replaceAll("")))
         .distinct()
         .toList();

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Asks one twin which services are down, and what it lacks.
@@ -36,7 +37,7 @@ record TwinState(Function<Command, Optional<String>> ask) {
                   "(?:\\b|ansible_)((?:eth|en[ospx]|wg|tun|tap|br|bond|vlan|wlan|wlp|vmbr|tailscale)\\d[a-z0-9]*)\\b"),
               "user",
               Pattern.compile(
-                  "(?i)(?:(?:invalid|unknown|no such|has no|look up) user:?|getpwnam\\(|\\b(?:user|owner)(?= \\S+ (?:does not exist|not found)))"
+                  "(?i)(?:(?:invalid|unknown|no such|no|look up) user:?|getpwnam\\(|\\b(?:user|owner)(?= \\S+ (?:does not exist|not found)))"
                       + " ?['\"‘]?([a-z_][\\w-]*)")));
 
   private static final String MISSING =
@@ -74,17 +75,19 @@ record TwinState(Function<Command, Optional<String>> ask) {
                 service.traits(), Set.of(Trait.ONE_SHOT, Trait.TIMED, Trait.ON_DEMAND)));
   }
 
-  /**
-   * Returns the certificates, interfaces and users that errors or logs name, and that are missing.
-   */
-  List<String> lacks(String errors, List<ServiceStatus> down) {
-    StringBuilder text = new StringBuilder(errors);
-    down.stream()
+  /** Returns the ends of the logs of the units that have failed. */
+  String logs(List<ServiceStatus> down) {
+    return down.stream()
         .filter(service -> service.kind() == ServiceStatus.Kind.UNIT && service.isDead())
         .map(
             service ->
-                Command.of("journalctl", "-b", "-n", "30", "-o", "cat", "--unit=" + service.name()))
-        .forEach(log -> ask.apply(log).ifPresent(text.append('\n')::append));
+                Command.of("journalctl", "-n", "60", "-o", "cat", "--unit=" + service.name()))
+        .flatMap(log -> ask.apply(log).stream())
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the certificates, interfaces and users that errors name, and that are missing. */
+  List<String> lacks(String text) {
     List<String> questions = new ArrayList<>();
     CANDIDATES.forEach(
         (kind, pattern) ->

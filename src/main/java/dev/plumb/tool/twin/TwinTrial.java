@@ -227,8 +227,10 @@ public final class TwinTrial {
                         service ->
                             base.faults()
                                 .add(BaseFaults.Kind.SERVICE, twin, List.of(service.title())));
+                String logs = state.logs(down);
+                base.faults().addLogs(twin, logs);
                 state
-                    .lacks(String.join("\n", errors.getOrDefault(twin, Set.of())), down)
+                    .lacks(logs + "\n" + String.join("\n", errors.getOrDefault(twin, Set.of())))
                     .forEach(
                         thing -> base.faults().add(BaseFaults.Kind.LACK, twin, List.of(thing)));
               });
