@@ -17,6 +17,8 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Preludes;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.restore.Restoration;
+import dev.plumb.reversal.Replacement.Presence;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Samples;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,20 +122,30 @@ final class Renames implements Preludes.Work {
     Renames _ = new Renames(check, listed, due);
   }
 
-  /** Asks a host whether it has lost a leftover without getting its successor. */
+  /**
+   * Asks a host whether it has lost a leftover without getting anything that may replace it. An
+   * answer that cannot be read is no reason for an undo.
+   */
   boolean lacksSuccessor(HostRun host) {
-    return !unreplaced(host).isEmpty();
+    return unreplaced(host).values().stream()
+        .anyMatch(found -> found.map(each -> each.spared().isEmpty()).orElse(host.isUnreachable()));
   }
 
-  private List<Begun> unreplaced(HostRun host) {
+  /** Returns the replacements that are not known to be in place, with what the host has of them. */
+  private Map<Begun, Optional<Presence>> unreplaced(HostRun host) {
     // After a run without trouble, a unit that does not run is meant to be so.
     boolean mustRun =
         host.isFailed()
             || run.hasStopped(host.name())
             || !run.outages().remaining(host.name()).isEmpty();
-    return begun.getOrDefault(host.name(), List.of()).stream()
-        .filter(each -> !each.replacement().isInPlace(host, mustRun))
-        .toList();
+    Map<Begun, Optional<Presence>> open = new LinkedHashMap<>();
+    for (Begun each : begun.getOrDefault(host.name(), List.of())) {
+      Optional<Presence> found = each.replacement().presence(host);
+      if (found.filter(known -> known.isInPlace(mustRun)).isEmpty()) {
+        open.put(each, found);
+      }
+    }
+    return open;
   }
 
   /** Returns whether one of some hosts needs its log to get a leftover back. */
@@ -178,7 +191,10 @@ final class Renames implements Preludes.Work {
                         .allMatch(
                             one -> one.owner().session().target().equals(host.session().target())))
             // Beside a successor that works already, it can wait for the prune at the end.
-            .filter(each -> each.isCertain() || !each.isInPlace(host, true))
+            .filter(
+                each ->
+                    each.isCertain()
+                        || each.presence(host).filter(found -> !found.isInPlace(true)).isPresent())
             .toList();
     HostPrune removal =
         new HostPrune(
@@ -235,16 +251,28 @@ final class Renames implements Preludes.Work {
    */
   void takeBackUnfinished(Predicate<HostRun> isUndone) {
     for (HostRun host : run.shared().hosts().all()) {
-      List<Begun> open =
+      Map<Begun, Optional<Presence>> found =
           !isUndone.test(host) && context.undo().hasState(host.name())
               ? unreplaced(host)
-              : List.of();
-      if (open.isEmpty()) {
+              : Map.of();
+      if (found.isEmpty()) {
         continue;
       }
+      List<Begun> open = List.copyOf(found.keySet());
+      boolean isKnown = found.values().stream().allMatch(Optional::isPresent);
+      Predicate<Restoration> isOfSuccessor =
+          item ->
+              found.entrySet().stream()
+                  .anyMatch(
+                      each ->
+                          each.getKey()
+                              .replacement()
+                              .takesBack(item, each.getValue().orElseThrow()));
       // Reports print the failure now, and so before what follows from it.
       context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
-      if (!host.isUnreachable() && !context.interruption().isRequested() && bringBack(host, open)) {
+      if (isKnown
+          && !context.interruption().isRequested()
+          && bringBack(host, open, isOfSuccessor)) {
         warn(
             "Leftover restored",
             "On %s, what replaces %s is missing or does not run, so plumb has taken the rename back. Correct the cause, and apply with --prune again."
@@ -264,14 +292,20 @@ final class Renames implements Preludes.Work {
         unfinished.add(host.name());
         warn(
             "Replacement unfinished",
-            "On %s, plumb has removed a leftover, but the task that replaces it has not finished. Correct the cause and apply again, or bring it back:\n    plumb undo %s --limit %s --partial"
-                .formatted(host.name(), context.undo().run().id(), host.name()));
+            "On %s, plumb has removed a leftover, but %s. Correct the cause and apply again, or bring it back:\n    plumb undo %s --limit %s --partial"
+                .formatted(
+                    host.name(),
+                    isKnown
+                        ? "the task that replaces it has not finished"
+                        : "could not look for what replaces it",
+                    context.undo().run().id(),
+                    host.name()));
       }
     }
   }
 
   /** The log records this too, so a later undo finds the leftovers as they were before the run. */
-  private boolean bringBack(HostRun host, List<Begun> open) {
+  private boolean bringBack(HostRun host, List<Begun> open, Predicate<Restoration> isOfSuccessor) {
     context.undo().flush(Set.of(host.name()));
     Optional<Runnable> resume =
         Optional.of(host).filter(HostRun::isFailed).map(HostRun::suspendFailure);
@@ -286,7 +320,7 @@ final class Renames implements Preludes.Work {
                 .filter(thing -> !thing.isAbsent())
                 .toList(),
             // The successors that have come would collide with them.
-            item -> open.stream().anyMatch(each -> each.replacement().takesBack(item)));
+            isOfSuccessor);
     for (Begun each : open) {
       each.removal()
           .work()

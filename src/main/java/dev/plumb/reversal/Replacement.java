@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,13 +37,28 @@ import java.util.stream.Stream;
 record Replacement(
     List<HostDifferences.Declared> successors, boolean isCertain, List<Candidate> leftovers) {
 
-  private static final String IN_PLACE =
+  private static final String LOOK =
       """
       # look for the successors
       for each; do
-        case $each in /*) [ -e "$each" ] || [ -L "$each" ] ;; *) systemctl is-active -q -- "$each" ;; esac || { echo no; exit 0; }
+        case $each in
+          /*) [ -e "$each" ] || [ -L "$each" ] || echo "absent $each" ;;
+          *) state=$(systemctl show --property=ActiveState -- "$each") || exit; echo "${state#*=} $each" ;;
+        esac
       done
       """;
+
+  /**
+   * What a host has of the successors.
+   *
+   * @param spared the units that run, if there are enough to replace all leftovers. A loop may have
+   *     gained them beside a successor that has failed, so they stay in any case
+   */
+  record Presence(boolean hasFiles, boolean runs, List<String> spared) {
+    boolean isInPlace(boolean mustRun) {
+      return hasFiles && (runs || !mustRun);
+    }
+  }
 
   /**
    * Returns whether a program may load a leftover beside its successor. Access is never taken away
@@ -78,28 +94,31 @@ record Replacement(
     return successors.stream().anyMatch(each -> use(each.task()).equals(use(task)));
   }
 
-  /**
-   * Asks a host whether it has the successors.
-   *
-   * @param mustRun whether a unit that takes the place of a running one must run too
-   */
-  boolean isInPlace(HostRun host, boolean mustRun) {
+  /** Asks a host for the successors; empty if it does not answer. */
+  Optional<Presence> presence(HostRun host) {
     try {
       return !host.isUnreachable()
-          && host.session()
-              .queryNow(
-                  RoundTrip.Cause.LATER_PROBES, leftovers.getFirst().owner().as(), probe(mustRun))
-              .equals(Reading.of(true));
+              && host.session()
+                      .queryNow(
+                          RoundTrip.Cause.LATER_PROBES, leftovers.getFirst().owner().as(), probe())
+                  instanceof Reading.Observed<Presence>(Presence found)
+          ? Optional.of(found)
+          : Optional.empty();
     } catch (UnreachableException _) {
-      return false;
+      return Optional.empty();
     }
   }
 
   /**
    * Returns whether an item of the undo takes back a successor that the run has written or started.
    */
-  boolean takesBack(Restoration item) {
+  boolean takesBack(Restoration item, Presence found) {
     return successors.stream()
+        .filter(
+            each ->
+                found.spared().stream()
+                    .map(Replacement::stem)
+                    .noneMatch(stem(RemotePath.of(each.path()).name())::equals))
         .anyMatch(
             each ->
                 item instanceof Restoration.OfThing(Thing unit, _)
@@ -114,24 +133,42 @@ record Replacement(
         .anyMatch(each -> Dependencies.UNIT_STATES.contains(each.now().kind()));
   }
 
-  private Probe<Boolean> probe(boolean mustRun) {
+  private Probe<Presence> probe() {
     List<String> paths = successors.stream().map(HostDifferences.Declared::path).toList();
-    Stream<String> units =
-        leftovers.stream()
-            .map(Candidate::now)
-            .filter(
-                old ->
-                    mustRun
-                        && old.kind().equals(Resource.RUNNING_SERVICE)
-                        && old.address().contains("system"))
+    List<String> units =
+        formerUnits()
             .flatMap(
                 old ->
                     paths.stream()
                         .map(path -> RemotePath.of(path).name())
-                        .filter(name -> name.endsWith(old.name().replaceFirst(".*\\.", "."))));
+                        .filter(name -> name.endsWith(old.name().replaceFirst(".*\\.", "."))))
+            .distinct()
+            .toList();
     return Probe.output(
-            Command.shell(IN_PLACE, Stream.concat(paths.stream(), units).toArray(String[]::new)))
-        .map(String::isBlank);
+            Command.shell(
+                LOOK, Stream.concat(paths.stream(), units.stream()).toArray(String[]::new)))
+        .map(output -> presence(output.lines().toList(), units));
+  }
+
+  private Stream<Thing> formerUnits() {
+    return leftovers.stream()
+        .map(Candidate::now)
+        .filter(
+            old -> old.kind().equals(Resource.RUNNING_SERVICE) && old.address().contains("system"));
+  }
+
+  /** Among more units than a loop has lost, one that nothing has started may be meant to be so. */
+  private Presence presence(List<String> lines, List<String> units) {
+    List<String> running =
+        units.stream()
+            .filter(unit -> lines.contains("active " + unit) || lines.contains("reloading " + unit))
+            .toList();
+    long stopped = units.stream().filter(unit -> lines.contains("inactive " + unit)).count();
+    boolean suffice = running.size() >= Math.min(units.size(), formerUnits().count());
+    return new Presence(
+        lines.stream().noneMatch(line -> line.startsWith("absent ")),
+        suffice && running.size() + stopped == units.size(),
+        suffice ? running : List.of());
   }
 
   /**

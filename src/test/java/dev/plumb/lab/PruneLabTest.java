@@ -125,6 +125,29 @@ class PruneLabTest {
     declare("null", tasks.formatted(renamed.formatted(""), "true"));
     plumb(0, "apply", "--prune");
     assertThat(on(running)).isEqualTo("prune-a2.service prune-b2.service");
+
+    // A unit that the loop has gained stays, whichever of them was meant as the successor.
+    String grown =
+        renamed.formatted(", program: 'false'").replace("b2", "b3") + ", {name: c, port: 8475}";
+    declare("null", tasks.formatted(grown, "true"));
+    assertThat(plumb(3, "apply", "--safe", "--prune")).contains("Leftover restored");
+    assertThat(on(running)).isEqualTo("prune-a2.service prune-b2.service prune-c.service");
+  }
+
+  @Test
+  void keepsARenameWhoseSuccessorItCannotLookFor() throws IOException {
+    String program = "systemd-socket-activate --accept --listen=127.0.0.1:8476 true";
+    declare("null", server("prune-old", program));
+    plumb(0, "apply");
+    on(
+        "printf '#!/bin/sh\\n[ \"$2\" != --property=ActiveState ] && exec /bin/systemctl \"$@\"\\n' | install /dev/stdin /usr/local/bin/systemctl");
+    try {
+      declare("null", server("prune-new", program));
+      assertThat(plumb(0, "apply", "--prune")).contains("could not look for what replaces it");
+    } finally {
+      on("rm /usr/local/bin/systemctl");
+    }
+    assertThat(on("systemctl is-active prune-new")).isEqualTo("active");
   }
 
   @Test
