@@ -2,7 +2,9 @@
 # shellcheck disable=SC2154 # lab/lab sources common.sh and network.sh first
 # A closed lab: its hosts reach each other, the control machine, the resolver and the package sources, and nothing else.
 
-readonly npm_registry=registry.npmjs.org
+# The one that the cluster's playbooks configure for npm on the hosts.
+npm_registry=$(sed -nE 's,^http_proxy_registry: https?://([^/:]+).*,\1,p' "${BASH_SOURCE[0]%/*}/../../playbooks/roles/cluster/defaults/main.yml" 2>/dev/null) || true
+readonly npm_registry
 
 # The lab remembers an option. The variable holds for one command, so that a test leaves a user's lab as it was.
 choose_access() { # closed, open, or nothing for what the lab has
@@ -50,7 +52,7 @@ rules_for_leaving() {
 # Prints "ADDRESS PORT" for each. A cloud's link-local addresses have its credentials, so no image can open them.
 package_source_addresses() {
   local name port
-  { base_package_sources && printf '%s\n' "$npm_registry "{80,443}; } | while read -r name port; do
+  { base_package_sources && printf '%s\n' "$npm_registry "{80,443} | sed '/^ /d'; } | while read -r name port; do
     getent ahostsv4 "$name" | awk -v port="$port" '$1 !~ /^169\.254\./ {print $1, port}' || ((port == 80)) ||
       complain "$name does not resolve: the hosts of this closed lab cannot reach it until the next 'up'"
   done
