@@ -38,7 +38,7 @@ default:
         _login="--private-key $SSH_KEY ${VAULT_PASSWORD:+--vault-password-file $VAULT_PASSWORD}"
       fi
 
-# It needs a privileged runner.
+# It needs a privileged runner. Without "|| exit $?", older runners turn the status of each job into 1.
 twins:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
@@ -46,13 +46,12 @@ twins:
     PLUMB_LAB_DIR: $CI_BUILDS_DIR/plumb-lab # a volume, because the lab cannot be on an overlay
   script:
     # Only a merged results pipeline has the first of these.
-    - plumb test site.yml --base "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}" --report markdown=twins.md
+    - plumb test site.yml --base "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}" --report markdown=twins.md || exit $?
   artifacts:
     when: always
     expose_as: twins
     paths: [twins.md]
 
-# Without "|| exit $?", older runners turn each status into 1.
 plan:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID

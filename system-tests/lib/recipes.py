@@ -6,6 +6,7 @@ Each job gets a new, detached clone: on GitHub another user owns it, on GitLab e
 import hashlib
 import json
 import re
+import shlex
 import shutil
 import subprocess
 from pathlib import Path
@@ -139,6 +140,10 @@ class GitHub(Service):
                 status = self.step(step, values, "merge" if request else "main") or status
         return status
 
+    def action(self, script: str, variables: dict[str, str]) -> int:
+        """Runs the action's script as in a job's container."""
+        return self.shell("chown -R 54321 .\n" + script, variables)
+
     def step(self, step: dict[str, Any], values: dict[str, str], branch: str) -> int:
         def filled(texts: dict[str, Any], known: dict[str, str]) -> dict[str, str]:
             return {key: re.sub(r"\$\{\{ (\S+) }}", lambda found: known.get(str(found[1]), ""), str(text)) for key, text in texts.items()}
@@ -158,7 +163,7 @@ class GitHub(Service):
             action = load("action.yml")
             inputs = {f"inputs.{key}": given.get(key, option.get("default")) for key, option in action["inputs"].items()}
             last = action["runs"]["steps"][-1]
-            status = self.shell("chown -R 54321 .\n" + last["run"], variables | filled(last["env"], inputs))
+            status = self.action(last["run"], variables | filled(last["env"], inputs))
             output("chown", "-R", "0", self.clone)
             return status
         status = self.shell(step["run"], variables | filled(step.get("env", {}), values))
@@ -185,7 +190,9 @@ class GitLab(Service):
                 variables["VAULT_PASSWORD"] = str(self.work / "vault")
         for earlier in job.get("needs", []):
             shutil.copytree(self.api / "jobs" / earlier, self.clone, dirs_exist_ok=True)
-        status = self.shell("\n".join(["umask 0000; chmod -R a+w .", *recipe["default"]["before_script"], *job["script"]]), variables)
+        script = "\n".join(["umask 0000; chmod -R a+w .", *recipe["default"]["before_script"], *job["script"]])
+        # As older runners do. With it, a failing command ends the script with status 1.
+        status = self.shell(": | eval " + shlex.quote(script), variables)
         number = int(self.repository.git("rev-parse", request)[:6], 16) if request else 0
         store = self.api / (f"projects/7/jobs/artifacts/refs/merge-requests/{number}/head/raw" if request else f"jobs/{name}")
         for path in job.get("artifacts", {}).get("paths", []):

@@ -123,6 +123,11 @@ class Story:
         self.service.repository.change("typo", [["site.yml", "/bin/sleep infinity", "/bin/sleep forever"], ["site.yml", "state: started", "state: restarted"]])
         self.expect("the twins stop a broken pull request, without a secret", self.service.job("twins", "typo") == 3 and "went down" in self.service.log)
 
+    def good_twins(self) -> None:
+        self.service.repository.change("banner", [[VARS, "old banner", "new banner"]])
+        status = self.service.job("twins", "banner")
+        self.expect("the twins pass a change for a role of requirements.yml", status == 0 and "Test passed." in self.service.log)
+
     def build(self) -> None:
         service = self.service
         shutil.copytree(Path.home() / ".m2", service.work / "home/.m2", symlinks=True)

@@ -162,6 +162,29 @@ class GitHubActionTest {
   }
 
   @Test
+  void passesTheVariablesOfTheJobThroughASudoThatDropsThem() throws Exception {
+    Path sudo = Files.createDirectories(directory.resolve("bin")).resolve("sudo");
+    // As sudo-rs does, it ignores the option.
+    Files.writeString(
+        sudo,
+        """
+        #!/bin/sh
+        echo "$@" >arguments
+        case $1 in -E | --preserve-env) shift ;; esac
+        exec env -i PATH=/usr/bin:/bin HOME=/root SUDO_UID=1001 "$@"
+        """);
+    Files.setPosixFilePermissions(sudo, PosixFilePermissions.fromString("rwx------"));
+    variables.putAll(
+        Map.of("EUID", "1001", "HOME", "/home/runner", "TOKEN", "open\nsesame $x", "A-B", "c"));
+    plumb = "printenv HOME TOKEN SUDO_UID; exit 3";
+
+    assertThat(action("test site.yml --base HEAD^").endedWith(3).out())
+        .isEqualTo("/home/runner\nopen\nsesame $x\n1001\n");
+    assertThat(directory.resolve("arguments")).content().doesNotContain("sesame");
+    assertThat(directory.resolve("plumb-variables")).doesNotExist();
+  }
+
+  @Test
   void passesNoSecretInputButTheKeyOfPlansAsAVariable() throws Exception {
     inputs.putAll(Map.of("key", "sesame", "vault-password", "sesame", "plan-key", "sesame"));
     plumb = "env | grep sesame";
