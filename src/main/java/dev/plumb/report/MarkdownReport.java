@@ -147,7 +147,7 @@ public final class MarkdownReport extends FileReport {
     }
     page.append(
         test.edits().isEmpty()
-            ? "\nThe change edits no task, template, file or variable.\n"
+            ? "\nThe change adds or edits no task, template, file or variable.\n"
             : list("The change edits", test.edits()));
     Map<Boolean, List<TaskResult>> byRoutine =
         run.results().stream()

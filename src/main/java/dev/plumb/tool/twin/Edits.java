@@ -35,6 +35,8 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFil
       Pattern.compile(
           "(^|/)(templates|files|meta|library|module_utils|\\w+_plugins)/|\\.(j2|ftl)$");
   private static final Pattern OF_TASKS = Pattern.compile("(^|/)(tasks|handlers|vars|defaults)/");
+  private static final Pattern OF_ROLE =
+      Pattern.compile("(^|/)roles/[^/]+/(tasks|handlers|vars|defaults)/");
   private static final Pattern OF_HOSTS = Pattern.compile("(^|/)(group|host)_vars/");
   private static final Pattern OF_PEOPLE =
       Pattern.compile("(?i)(^|/)(readme[^/]*|\\.git\\w+|\\.keep)$");
@@ -71,7 +73,8 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFil
     if (!has(OF_HOSTS, file) && inventory.stream().anyMatch(file.path()::startsWith)) {
       return lines(file);
     }
-    if (has(OF_FILES, file)) {
+    // A role can be called "files".
+    if (has(OF_FILES, file) && !has(OF_ROLE, file)) {
       return whole(Kind.FILE, file);
     }
     Optional<Value> now = has(YAML, file) ? document(file.path()) : Optional.empty();

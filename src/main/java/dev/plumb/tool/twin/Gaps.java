@@ -149,7 +149,8 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
   }
 
   private static String blockedSource(String name) {
-    return "Twins cannot reach %s. To allow that, add it to tests/sources.txt.".formatted(name);
+    return "Twins cannot reach %s. Unless it is one of your hosts, add it to tests/sources.txt."
+        .formatted(name);
   }
 
   private static String downService(String title, HostName host) {

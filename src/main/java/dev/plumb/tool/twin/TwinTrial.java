@@ -307,7 +307,7 @@ public final class TwinTrial {
     List<String> blocked = runner.blocked().stream().sorted().toList();
     if (!blocked.isEmpty()) {
       report.lack(
-          "These sources were asked for and blocked: %s. To allow one, add it to tests/sources.txt."
+          "These sources were asked for and blocked: %s. To allow one that is not among your hosts, add it to tests/sources.txt."
               .formatted(String.join(", ", blocked)));
     }
   }

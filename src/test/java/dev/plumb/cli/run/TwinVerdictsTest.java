@@ -284,7 +284,7 @@ class TwinVerdictsTest {
     assertThat(test())
         .startsWith("# plumb test: not tested\n")
         .contains(
-            "Twins cannot reach tools.test. To allow that, add it to tests/sources.txt.",
+            "Twins cannot reach tools.test. Unless it is one of your hosts, add it to tests/sources.txt.",
             "\"Use it\" on web1 fails. It follows a new task that could not run on the twin.");
   }
 
