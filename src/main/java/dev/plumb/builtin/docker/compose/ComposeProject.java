@@ -113,6 +113,21 @@ sealed interface ComposeProject {
     Known with(ComposeListing listed) {
       return new Known(services, containers, networks, volumes, unrenamed, listed, sources, saved);
     }
+
+    /** Equal states mean that a pull has changed nothing, and the listing has ages that advance. */
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Known that && compared().equals(that.compared());
+    }
+
+    @Override
+    public int hashCode() {
+      return compared().hashCode();
+    }
+
+    private List<Object> compared() {
+      return List.of(services, containers, networks, volumes, unrenamed, sources, saved);
+    }
   }
 
   /** The separator of the parts of the answer. */

@@ -66,6 +66,21 @@ class DockerComposeModuleTest {
   }
 
   @Test
+  void takesAnOlderContainerForTheSame() {
+    assertThat(listed(WEB, "Up 1 minute"))
+        .isEqualTo(listed(WEB, "Up 2 minutes"))
+        .isNotEqualTo(listed(new Container("9", "web", "a1", "Up"), "Up 1 minute"));
+  }
+
+  private static Known listed(Container container, String status) {
+    return project(container)
+        .with(
+            new ComposeListing(
+                Optional.of(ComposeListing.readContainers("{\"Status\":\"" + status + "\"}")),
+                Optional.empty()));
+  }
+
+  @Test
   void acceptsAfterwardsThatAContainerHasDoneItsWork() {
     DockerComposeModule module = new DockerComposeModule();
     ComposeSpec spec = compose.read("project_src: /srv/web");
