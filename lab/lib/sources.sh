@@ -171,7 +171,7 @@ redirect_to_sources() {
       done
     done
     # What the filter accepts takes its usual way, and what stays closed is refused before a connection exists.
-    iptables -w -S "$tables_chain" | sed -n "s/^-A $tables_chain \(-d .*--dport .*\) -j ACCEPT\$/-A $chain \1 -j RETURN/p"
+    iptables -w -S "$tables_chain" 2>/dev/null | sed -n "s/^-A $tables_chain \(-d .*--dport .*\) -j ACCEPT\$/-A $chain \1 -j RETURN/p"
     sed "s/.*/-A $chain -d & -j RETURN/" "$sources_dir/closed-addresses"
     # A project may name other resolvers.
     for protocol in udp tcp; do

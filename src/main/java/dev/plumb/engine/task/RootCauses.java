@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Names the commands that limit what a check knows. */
 public final class RootCauses {
+  public static final String SUMMARY = "Causes of unknown results";
+
   private static final int MAX_COMMANDS = 5;
 
   private RootCauses() {}
@@ -62,8 +64,7 @@ public final class RootCauses {
                       tasks.size(),
                       command.neverChanges() ? "" : "; may change the host"));
         });
-    return Optional.of(
-        Diagnostic.warning("Causes of unknown results", Place.NONE, detail.toString()));
+    return Optional.of(Diagnostic.warning(SUMMARY, Place.NONE, detail.toString()));
   }
 
   /**

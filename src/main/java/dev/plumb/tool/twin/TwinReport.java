@@ -10,6 +10,7 @@ import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
+import dev.plumb.engine.task.RootCauses;
 import dev.plumb.report.MarkdownReport;
 import dev.plumb.report.TestSummary;
 import dev.plumb.report.TestSummary.Verdict;
@@ -156,12 +157,14 @@ public final class TwinReport {
   }
 
   void addPlan(Stage plan) {
-    // The apply tests what no validator could.
+    // The apply tests what no validator could, and runs the commands.
     plan.validations().stream()
         .filter(each -> each.result() != ValidationResult.Kind.NOT_VALIDATED)
         .forEach(validations::add);
     plan.warnings().stream()
-        .filter(warning -> !warning.summary().equals(ValidationResult.OMISSION))
+        .filter(
+            warning ->
+                !Set.of(ValidationResult.OMISSION, RootCauses.SUMMARY).contains(warning.summary()))
         .forEach(warnings::add);
   }
 

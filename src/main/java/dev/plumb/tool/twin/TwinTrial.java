@@ -128,7 +128,10 @@ public final class TwinTrial {
     Stage _ = stage(stage, playbooks, RunKind.APPLY);
   }
 
-  /** Runs the stages until one fails. Returns whether the apply has changed anything. */
+  /**
+   * Runs the stages until one fails. Returns whether the apply has changed anything that not every
+   * run changes.
+   */
   public boolean run(Playbooks playbooks) {
     report.addPlan(stage("plan", playbooks.main(), RunKind.PLAN));
     if (report.isOver()) {
@@ -158,7 +161,9 @@ public final class TwinTrial {
               .orElse(Language.FREEMARKER);
       apply("reboot", List.of(runner.read(new SourceText("reboot", REBOOT).in(language))));
     }
-    return hasChanged;
+    return done.results().stream()
+        .filter(TwinTrial::changesHost)
+        .anyMatch(row -> !base.faults().repeats(row));
   }
 
   private boolean staysInSync(List<Playbook> playbooks) {
@@ -472,7 +477,12 @@ public final class TwinTrial {
       if (errors.computeIfAbsent(failure.host(), _ -> new HashSet<>()).add(problem.detail())
           && base.isTested()) {
         runner.say(
-            "\"%s\" fails on %s: %s".formatted(failure.label(), failure.host(), problem.summary()));
+            "\"%s\" fails on %s. %s: %s"
+                .formatted(
+                    failure.label(),
+                    failure.host(),
+                    problem.summary(),
+                    problem.detail().lines().findFirst().orElse("")));
       }
       if (blame.judge(failure, traces.of(failure.host(), failure.place()), gaps(traces))) {
         stopped.add(failure.host());
