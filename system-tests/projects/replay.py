@@ -114,7 +114,7 @@ class Repository:
             self._clone(checkouts / repository.replace("/", "."), commit, self.top / "roles" / name)
             shutil.rmtree(self.top / "roles" / name / ".git")
         (self.top / ".git/info").mkdir(exist_ok=True)
-        (self.top / ".git/info/exclude").write_text("".join(f"/roles/{name}\n" for name in project.roles))
+        (self.top / ".git/info/exclude").write_text("".join(f"/{name}\n" for name in [*project.copies, *(f"roles/{role}" for role in project.roles)]))
 
     def _clone(self, source: Path, commit: str, target: Path) -> None:
         target.mkdir(parents=True)

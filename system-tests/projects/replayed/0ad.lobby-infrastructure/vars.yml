@@ -1,1 +1,2 @@
 domains: [lobby.example.org]
+ansible_become_method: sudo
