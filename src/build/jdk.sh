@@ -5,7 +5,9 @@ find_jdk() {
   local jdk version on_path
   on_path=$(readlink -f "$(command -v java)" 2>/dev/null) || :
   for jdk in "${JAVA_HOME:-}" "${on_path%/bin/java}" /usr/lib/jvm/* /opt/* /opt/java/* "${HOME:-}"/.sdkman/candidates/java/* \
-    "${HOME:-}"/.jdks/* "${XDG_DATA_HOME:-${HOME-}/.local/share}/plumb/jdk/lib/jvm" /Library/Java/JavaVirtualMachines/*/Contents/Home; do
+    "${HOME:-}"/.jdks/* "${XDG_DATA_HOME:-${HOME-}/.local/share}/plumb/jdk/lib/jvm" /Library/Java/JavaVirtualMachines/*/Contents/Home \
+    /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
+    /home/linuxbrew/.linuxbrew/opt/openjdk*/libexec; do
     [[ -x $jdk/bin/javac && -r $jdk/release ]] || continue
     version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$jdk/release")
     if ((version >= 25)); then

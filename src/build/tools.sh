@@ -15,7 +15,7 @@ need() { # COMMAND PACKAGE
 }
 need git git
 # Programs that modules run in tests with the local connection.
-for program in bzip2 curl file gpg make npm openssl perl python3 sudo unzip zip; do need $program $program; done
+for program in bzip2 curl file gpg make npm openssl perl python3 sudo unzip wget zip; do need $program $program; done
 need xz xz-utils
 need pip3 python3-pip
 need setfacl acl
@@ -57,6 +57,6 @@ done
 JAVA_HOME=$(find_jdk)
 export JAVA_HOME
 
-summarize_tests() { # STARTED STATUS
+summarize_tests() { # STARTED STATUS [OPTION...]
   "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 src/build/tests/TestSummary.java target "$@"
 }

@@ -3,6 +3,7 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ class AnsiblePluginsTest {
     assumeTrue(
         Stream.of(path.split(":"))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "ansible-playbook"))),
-        "needs Ansible");
+        "ansible-playbook is not installed");
     project.variables.put("PATH", path);
   }
 
@@ -152,7 +153,7 @@ class AnsiblePluginsTest {
 
   @Test
   void callsFiltersAndTestsOfTheProjectItsRolesAndCollections() {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "needs Python");
+    Needs.programs("/usr/bin/python3");
     project.write(
         "filter_plugins/text.py",
         """
@@ -521,14 +522,14 @@ class AnsiblePluginsTest {
 
   @Test
   void runsRsyncForAnOptionThatSynchronizeLacks() {
+    Needs.programs("rsync");
     requireAnsible();
     project.write("site/a", "");
     String task =
         "- synchronize: {src: site/, dest: '{{ playbook_dir }}/to', rsync_opts: [--chmod=F700]}";
     assumeTrue(
-        Files.exists(Path.of("/usr/bin/rsync"))
-            && project.run("ansible-playbook", "- ansible.posix.at:", "--syntax-check") == 0,
-        "needs rsync and the collection ansible.posix");
+        project.run("ansible-playbook", "- ansible.posix.at:", "--syntax-check") == 0,
+        "needs the collection ansible.posix");
 
     assertThat(project.run("check", task, OPTIONS)).as(project::output).isEqualTo(2);
     assertThat(project.file("to")).doesNotExist();

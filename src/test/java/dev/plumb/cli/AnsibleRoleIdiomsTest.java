@@ -1,8 +1,8 @@
 package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class AnsibleRoleIdiomsTest {
 
   @Test
   void gathersFactsAsTheUserThatThePlayBecomes() {
-    assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    Needs.root();
     exits(
         0,
         "apply",

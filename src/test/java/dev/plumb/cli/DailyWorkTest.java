@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.Prompter;
 import java.io.ByteArrayOutputStream;
@@ -58,6 +59,7 @@ class DailyWorkTest {
   }
 
   private String git(String script) throws IOException {
+    Needs.programs("git");
     Process shell =
         new ProcessBuilder("sh", "-ec", "git init -q 2>/dev/null; " + script)
             .directory(folder.toFile())

@@ -1,8 +1,8 @@
 package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -299,7 +299,7 @@ class DiffsTest {
 
   @Test
   void followsNoLinkOfAnotherUser() throws IOException {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root and another user");
+    Needs.root();
     Files.createSymbolicLink(
         project.file("host/link"), Path.of(project.write("private", "only for root\n")));
     Files.setAttribute(project.file("host"), "unix:uid", 65534);

@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.process.TestEnvironments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -308,6 +309,7 @@ class EverydayPlaybooksTest {
 
   @Test
   void replacesTheEmptyKeyThatAKilledRunLeft() throws IOException {
+    Needs.programs("ssh-keygen");
     write("key", "");
     String playbook =
         "- {hosts: a, tasks: [{openssh_keypair: {path: %s/key, type: ed25519}}]}".formatted(folder);
@@ -318,6 +320,7 @@ class EverydayPlaybooksTest {
 
   @Test
   void finishesAnInterruptedCloneThatIsNotToBeUpdated() throws IOException {
+    Needs.programs("git");
     write("origin/file", "content");
     String playbook =
         """
@@ -335,6 +338,7 @@ class EverydayPlaybooksTest {
   @ParameterizedTest
   @ValueSource(strings = {"file", "openssl_privatekey", "openssh_keypair"})
   void removesAFileWhoseOwnerNoLongerExists(String module) throws IOException {
+    Needs.programs(module.equals("openssh_keypair") ? "ssh-keygen" : "openssl");
     String maker = module.equals("file") ? "openssl_privatekey" : module;
     String playbook =
         "- {hosts: a, tasks: [{%s: {path: DIR/old, size: 2048}}, {%s: {path: DIR/old, state: absent, owner: nosuchuser}}]}"

@@ -1,8 +1,8 @@
 package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -344,8 +344,7 @@ class ExclusivePlacesTest extends TeamFixture {
 
   @Test
   void suggestsAVariableWithWhichNothingIsDrift() {
-    assumeTrue(
-        System.getProperty("user.name").equals("root"), "only root can read the usual places");
+    Needs.root();
     apply(SITE);
     sh("cd ~d; touch kept \"it's\" '${x}' '<#if>' '{{ x }}' '*' 'two\nlines'");
 

@@ -28,7 +28,7 @@ class FullDiskTest extends TeamFixture {
   private void fill(String how, String... tasks) throws IOException {
     assumeTrue(
         Files.readString(Path.of("/proc/mounts")).contains(" /run/plumb "),
-        "needs root, and the mount namespace that the build gives each JVM");
+        "needs the right to mount");
     sh("mkdir ~disk; mount -t tmpfs -o size=1m,nr_inodes=99 small ~disk; cd ~disk; mkdir logs s l");
     sh("mount --bind ~disk/s /var/lib/plumb; mount --bind ~disk/l /run/plumb");
     isMounted = true;

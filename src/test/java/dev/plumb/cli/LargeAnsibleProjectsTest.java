@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -178,6 +179,7 @@ class LargeAnsibleProjectsTest {
 
   @Test
   void acceptsTheRemoteThatAnsibleStoresForAPath() {
+    Needs.programs("git");
     run(
         0,
         """
@@ -307,6 +309,7 @@ class LargeAnsibleProjectsTest {
 
   @Test
   void givesThePublicKeyItsMode() {
+    Needs.programs("ssh-keygen");
     run(
         0,
         """
@@ -339,6 +342,7 @@ class LargeAnsibleProjectsTest {
 
   @Test
   void namesTheSelectedPythonInTheFacts() {
+    Needs.programs("python3");
     String site =
         project.write(
             "site.yml",

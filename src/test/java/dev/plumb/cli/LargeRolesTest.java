@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.process.TestEnvironments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -110,6 +111,7 @@ class LargeRolesTest {
 
   @Test
   void looksUpTheHomesOfAllUsersAtOnce() throws IOException {
+    Needs.root();
     assertThat(
             run(
                 "check",

@@ -2,8 +2,8 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.builtin.cluster.etcd.EtcdMemberModule;
 import dev.plumb.engine.validation.FutureHost;
 import dev.plumb.remote.ShellScript;
@@ -40,7 +40,7 @@ class LinkCopiesTest extends TeamFixture {
 
   @Test
   void makesTheLinksOfAView() {
-    assumeTrue(shell.plumb("unshare", "--mount", "--pid", "--fork", "true") == 0, "needs root");
+    Needs.mounts();
     String mount = ShellScript.of(FutureHost.class, "view-mount.sh").text();
 
     shell.plumb(

@@ -1,8 +1,8 @@
 package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -31,7 +31,7 @@ class PlantedLinksTest {
 
   @BeforeEach
   void plant() throws Exception {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root and another user");
+    Needs.root();
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     sh(
         """

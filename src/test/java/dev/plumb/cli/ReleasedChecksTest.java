@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ class ReleasedChecksTest {
 
   @Test
   void distinguishesANewVersionOfADownloadFromDrift() {
+    Needs.programs("curl");
     Project project = new Project(folder);
     String task =
         "- get_url: {url: 'file://%s', dest: %s, force: true}"

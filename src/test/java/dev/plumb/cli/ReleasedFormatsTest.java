@@ -3,6 +3,7 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,9 +162,8 @@ class ReleasedFormatsTest {
   void restoresAScheduledBackup() throws IOException {
     Project host = new Project(folder);
     host.launcher.addAll(List.of("bash", "-ec"));
-    assumeTrue(
-        host.plumb("command -v gpg && [ $(id -u) = $(id -g) ]") == 0,
-        "needs gpg, and a group with the user's number");
+    Needs.programs("gpg");
+    assumeTrue(host.plumb("[ $(id -u) = $(id -g) ]") == 0, "needs a group with the user's number");
     Files.copy(SAMPLES.resolve("0.5.0/backup.gpg"), folder.resolve("restore.gpg"));
     String restore =
         """

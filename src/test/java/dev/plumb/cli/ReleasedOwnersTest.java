@@ -1,8 +1,8 @@
 package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ class ReleasedOwnersTest extends TeamFixture {
 
   @Test
   void undoesTheRunsWithTheirVariables() {
-    assumeTrue(System.getProperty("user.name").equals("root"), "root owns the saved files");
+    Needs.root();
 
     plumb(6, "undo last -i blog.ini");
     plumb(0, "undo 20261231-133503-689 -i shop.ini");

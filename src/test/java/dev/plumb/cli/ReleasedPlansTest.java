@@ -2,8 +2,8 @@ package dev.plumb.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.remote.StateFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -116,7 +116,7 @@ class ReleasedPlansTest {
 
   @Test
   void acceptsAPlanOfAUser() {
-    assumeTrue("root".equals(System.getProperty("user.name")), "only root can create users");
+    Needs.root();
 
     assertThat(check(sample("user"))).as(project::output).isEqualTo(2);
     assertThat(project.output()).contains("a user");

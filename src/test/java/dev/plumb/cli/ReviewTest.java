@@ -3,6 +3,7 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,9 +152,7 @@ class ReviewTest {
 
   @Test
   void trustsTheOwnFilesOfAUserWithoutAName() throws IOException {
-    assumeTrue(
-        System.getProperty("user.name").equals("root"),
-        "only root can start a process as another user");
+    Needs.root();
     project.write("plumb.yml", "inventory: one,");
     project.write("site.yml", "- {hosts: all, tasks: []}");
     Files.setAttribute(project.file("plumb.yml"), "unix:uid", 54_321);

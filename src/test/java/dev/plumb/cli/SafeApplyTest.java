@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ class SafeApplyTest {
   }
 
   private void git(String script) {
+    Needs.programs("git");
     Project shell = new Project(project.file(""));
     shell.launcher.addAll(List.of("sh", "-ec"));
     String git = "git() { command git -c user.name=t -c user.email=t@example.com \"$@\"; }; ";
@@ -37,6 +39,7 @@ class SafeApplyTest {
 
   @Test
   void changesNothingOnAHostThatAValidatorRejects() {
+    Needs.mounts();
     String tasks =
         """
         - copy: {dest: "@${inventory_hostname}", content: x}

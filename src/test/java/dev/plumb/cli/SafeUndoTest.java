@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,6 +128,7 @@ class SafeUndoTest {
 
   @Test
   void keepsAGeneratedKeyOnlyBesideAChangeThatStays() {
+    Needs.programs("openssl");
     String key = "- openssl_privatekey: {path: \"@key\", type: Ed25519}\n";
 
     assertThat(apply(key + "- fail: {}", "--undo-on-failure")).as(project::output).isEqualTo(3);

@@ -3,6 +3,7 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -62,9 +63,8 @@ class SameAsRsyncTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void leavesTheSameTree(int seed) throws IOException {
-    assumeTrue(
-        shell("command -v rsync && [ $(umask) = 0022 ]").succeeded(),
-        "needs rsync and the umask 022");
+    Needs.programs("rsync");
+    assumeTrue(shell("[ $(umask) = 0022 ]").succeeded(), "needs the umask 022");
     random.setSeed(new Random(seed).nextLong());
     String src = folder + "/from/src" + pick(List.of("", "/"));
     fill(folder.resolve("from/src"), 3, true);

@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -38,6 +39,7 @@ abstract class TeamFixture {
   Project at;
 
   TeamFixture(Path top) {
+    Needs.programs("git");
     this.top = top;
     at = new Project(top.resolve("ann"));
     at.write("plumb.yml", "keep_undo: 2\ninventory: " + at.path("hosts") + "\n");

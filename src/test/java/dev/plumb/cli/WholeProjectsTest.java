@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -254,6 +255,7 @@ class WholeProjectsTest {
 
   @Test
   void predictsTheFactsOfANewHostName() {
+    Needs.root();
     assertThat(
             run(
                 0,

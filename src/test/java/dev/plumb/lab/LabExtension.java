@@ -18,8 +18,25 @@ final class LabExtension implements BeforeAllCallback, ExecutionCondition {
   private static final Optional<String> OBSTACLE = obstacle();
 
   private static Optional<String> obstacle() {
+    Optional<String> refusal = refusal("lab/requirements");
+    if (refusal.isPresent() || !"false".equals(System.getProperty("plumb.lab.installs"))) {
+      return refusal;
+    }
+    // The lab would install them, which the test command must not do unasked.
+    return refusal(
+        "bash",
+        "-c",
+        """
+        source lab/lib/needs.sh
+        missing=$(PATH=$PATH:/usr/sbin:/sbin missing_packages)
+        [[ -z $missing ]] || { echo these packages are missing: $missing; exit 1; }
+        """);
+  }
+
+  /** Returns the first clause that a command prints if it fails. */
+  private static Optional<String> refusal(String... command) {
     try {
-      Process asked = new ProcessBuilder("lab/requirements").redirectErrorStream(true).start();
+      Process asked = new ProcessBuilder(command).redirectErrorStream(true).start();
       String first = asked.inputReader().readAllAsString().lines().findFirst().orElse("");
       return Optional.of(first.replaceFirst("^lab: (.*?)[:,.](?: .*)?$", "$1"))
           .filter(_ -> asked.onExit().join().exitValue() != 0);
@@ -35,7 +52,7 @@ final class LabExtension implements BeforeAllCallback, ExecutionCondition {
     }
     String why = "LEFT OUT: " + context.getDisplayName() + ", because " + OBSTACLE.get();
     System.err.println(why);
-    return ConditionEvaluationResult.disabled(why);
+    return ConditionEvaluationResult.disabled("needs the lab: " + OBSTACLE.get());
   }
 
   @Override

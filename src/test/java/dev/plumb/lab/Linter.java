@@ -86,8 +86,8 @@ final class Linter {
     Process process;
     try {
       process = builder.start();
-    } catch (IOException e) {
-      abort(linter.getFirst() + " is not installed: " + e.getMessage());
+    } catch (IOException _) {
+      abort(linter.getFirst() + " is not installed");
       return;
     }
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -3,6 +3,7 @@ package dev.plumb.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.plumb.Needs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class NotebookSyncTest {
   }
 
   private void assertPasses(String file) throws Exception {
+    Needs.programs("python3");
     assertThat(run("python3", "-Bm", "unittest", "discover", "src/test/resources/notebook", file))
         .startsWith("0: ")
         .containsPattern("Ran [1-9]");

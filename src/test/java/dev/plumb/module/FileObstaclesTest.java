@@ -3,6 +3,7 @@ package dev.plumb.module;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.remote.Command;
@@ -32,7 +33,7 @@ class FileObstaclesTest {
 
   @BeforeEach
   void prepare() throws IOException {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root and another user");
+    Needs.root();
     Files.setAttribute(temp, "unix:mode", 0755);
     Files.createDirectory(temp.resolve("shared"));
     Files.setAttribute(temp.resolve("shared"), "unix:uid", NOBODY);

@@ -1,8 +1,8 @@
 package dev.plumb.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class PlacementFunctionsTest {
 
   @BeforeEach
   void requireRoot() {
-    assumeTrue("root".equals(System.getProperty("user.name")), "only root has a journal");
+    Needs.root();
   }
 
   private static List<Path> entries(Path folder) throws IOException {

@@ -1,8 +1,8 @@
 package dev.plumb.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Request;
@@ -51,7 +51,7 @@ class LockTest {
 
   private ShellHost host(String shell) {
     List<String> words = List.of(shell.split(" without "));
-    assumeTrue(Files.exists(Path.of(words.getFirst().split(" ")[0])), shell + " is missing");
+    Needs.programs(words.getFirst().split(" ")[0]);
     String path = words.size() > 1 ? " PATH=" + folder + "/bin " : " ";
     String user =
         System.getProperty("user.name").equals("root")

@@ -1,8 +1,8 @@
 package dev.plumb.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.remote.BecomeOptions;
 import dev.plumb.shell.ShellQuote;
 import dev.plumb.transport.shell.BecomeCommand;
@@ -24,7 +24,7 @@ class LoginShellTest {
   @ParameterizedTest
   @ValueSource(strings = {"/bin/bash", "/bin/tcsh", "/usr/bin/fish", "/usr/bin/zsh"})
   void startsTheLoop(String shell) throws Exception {
-    assumeTrue(Files.isExecutable(Path.of(shell)), shell + " is not installed");
+    Needs.programs(shell);
     for (String file : List.of(".bashrc", ".cshrc", ".zshenv", ".config/fish/config.fish")) {
       Path noisy = home.resolve(file);
       Files.createDirectories(noisy.getParent());

@@ -2,6 +2,7 @@ package dev.plumb.builtin.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Interrupted;
 import dev.plumb.module.LocalModuleRunner;
@@ -47,6 +48,13 @@ class ArchiveModuleTest {
   @ParameterizedTest
   @ValueSource(strings = {"gz", "bz2", "xz", "tar", "zip"})
   void packsFilesAndFindsOutWhenTheyChange(String format) throws IOException {
+    Needs.programs(
+        switch (format) {
+          case "bz2" -> new String[] {"bzip2"};
+          case "zip" -> new String[] {"zip", "unzip"};
+          case "xz" -> new String[] {"xz"};
+          default -> new String[0];
+        });
     String task =
         "{path: [DIR/app, 'DIR/*.conf'], exclude_path: DIR/app/cache, dest: DIR/out, format: %s}"
             .formatted(format);

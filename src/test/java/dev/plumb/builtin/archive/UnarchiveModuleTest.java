@@ -2,8 +2,8 @@ package dev.plumb.builtin.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.builtin.archive.UnarchiveModule.Comparison;
 import dev.plumb.builtin.archive.UnarchiveModule.Found;
 import dev.plumb.change.Plan;
@@ -182,6 +182,7 @@ class UnarchiveModuleTest {
 
   @Test
   void passesOptionsToUnzip(@TempDir Path folder) {
+    Needs.programs("zip", "unzip");
     shell(folder, "mkdir to app && touch app/x app/y && zip -qr a.zip app && mv a.zip a");
 
     apply(folder, "extra_opts: [-j], exclude: [app/y]");
@@ -202,7 +203,7 @@ class UnarchiveModuleTest {
 
   @Test
   void unpacksReadOnlyDirectoriesWithoutRoot(@TempDir Path folder) {
-    assumeTrue(shell(folder, "id -u").equals("0\n"));
+    Needs.root();
     shell(
         folder,
         "mkdir -p to app/sub && touch app/sub/x && chmod -R 555 app && tar -cf a app && chown -R 65534 .");

@@ -2,6 +2,7 @@ package dev.plumb.builtin.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.builtin.command.MakeModule.TargetState;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
@@ -19,6 +20,7 @@ class MakeModuleTest {
 
   @Test
   void makesATargetThatIsOutdated(@TempDir Path folder) throws IOException {
+    Needs.programs("make");
     Files.writeString(folder.resolve("Makefile"), "app: source\n\techo $(WORD) >app\n");
     Files.writeString(folder.resolve("source"), "");
     String task = "{chdir: %s, target: app, params: {WORD: hello}}".formatted(folder);

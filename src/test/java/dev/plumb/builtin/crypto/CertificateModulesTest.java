@@ -2,6 +2,7 @@ package dev.plumb.builtin.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.builtin.crypto.x509.CertificateFields;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
@@ -32,6 +33,7 @@ class CertificateModulesTest {
 
   @BeforeEach
   void makeKeys() {
+    Needs.programs("openssl");
     for (String name : new String[] {"web", "ca", "other"}) {
       openssl(
           "genpkey",

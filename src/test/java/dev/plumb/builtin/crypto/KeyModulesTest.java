@@ -2,6 +2,7 @@ package dev.plumb.builtin.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.value.Value;
@@ -39,6 +40,7 @@ class KeyModulesTest {
   @ParameterizedTest
   @ValueSource(strings = {"apr_md5_crypt", "md5_crypt", "sha256_crypt", "sha512_crypt"})
   void managesUsersOfAPasswordFile(String scheme) throws IOException {
+    Needs.programs("openssl");
     Path file = folder.resolve("users");
     Files.writeString(file, "a.b:x\naxb:y\nz:z");
     String user = "path: DIR/users, name: a.b, crypt_scheme: " + scheme;
@@ -57,6 +59,7 @@ class KeyModulesTest {
 
   @Test
   void createsAPasswordFile() {
+    Needs.programs("openssl");
     local.apply(htpasswd, task("{path: DIR/new, name: a, password: b}"));
 
     assertThat(folder.resolve("new")).content().startsWith("a:$apr1$");
@@ -69,6 +72,7 @@ class KeyModulesTest {
 
   @Test
   void createsAnSshKeyAndReplacesOneOfAnotherType() throws IOException {
+    Needs.programs("ssh-keygen");
     var made = local.apply(ssh, task("{path: DIR/id, type: ed25519, comment: backups}"));
 
     assertThat(made)
@@ -94,6 +98,7 @@ class KeyModulesTest {
         "type: ED25519, passphrase: secret"
       })
   void createsPrivateKeys(String args) throws IOException {
+    Needs.programs("openssl");
     local.apply(key, task("{path: DIR/key, %s}".formatted(args)));
 
     Path file = folder.resolve("key");
@@ -116,6 +121,7 @@ class KeyModulesTest {
 
   @Test
   void convertsAKeyAndKeepsItsNumbers() throws IOException {
+    Needs.programs("openssl");
     Path file = folder.resolve("key");
     local.apply(key, task("{path: DIR/key, type: DSA, size: 1024, format: pkcs8}"));
     String original = Files.readString(file);
@@ -135,6 +141,7 @@ class KeyModulesTest {
 
   @Test
   void replacesAnUnreadableKeyOnlyWithABackup() throws IOException {
+    Needs.programs("openssl");
     Files.writeString(folder.resolve("key"), "damaged");
 
     plan(key, "{path: DIR/key, type: X25519}").isBlocked("Key cannot be read");

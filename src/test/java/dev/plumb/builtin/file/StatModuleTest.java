@@ -1,8 +1,8 @@
 package dev.plumb.builtin.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
@@ -69,7 +69,7 @@ class StatModuleTest {
 
   @Test
   void reportsTheTypeOfTheContent(@TempDir Path folder) throws IOException {
-    assumeTrue(Files.exists(Path.of("/usr/bin/file")), "needs the program file");
+    Needs.programs("/usr/bin/file");
     Path file = Files.writeString(folder.resolve("-f"), "text\n");
     Path link = Files.createSymbolicLink(folder.resolve("link"), file);
 

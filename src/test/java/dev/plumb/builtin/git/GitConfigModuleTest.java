@@ -2,6 +2,7 @@ package dev.plumb.builtin.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.value.Value;
@@ -17,6 +18,7 @@ class GitConfigModuleTest {
 
   @Test
   void setsAndRemovesASetting(@TempDir Path folder) {
+    Needs.programs("git");
     String setting = "{scope: file, file: %s/config, name: remote.x.fetch, ".formatted(folder);
     LocalModuleRunner local = LocalModuleRunner.in(folder);
 

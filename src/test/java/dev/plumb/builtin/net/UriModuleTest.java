@@ -3,6 +3,7 @@ package dev.plumb.builtin.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.plumb.Needs;
 import dev.plumb.change.Plan.CheckVerdict;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
@@ -228,6 +229,7 @@ class UriModuleTest {
 
     @Test
     void followsARedirectOfAPostAsABrowserDoes() throws IOException {
+      Needs.programs("curl");
       HttpServer server =
           HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
       server.createContext(
@@ -266,6 +268,7 @@ class UriModuleTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void showsWholeLinesOfAnUnexpectedResponse(boolean isLong) throws IOException {
+      Needs.programs("curl");
       HttpServer server =
           HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
       server.createContext(

@@ -2,6 +2,7 @@ package dev.plumb.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ class ReleasedRecordTest {
 
   @Test
   void showNoDriftOfWhatTheirVersionDidNotManage() throws IOException {
+    Needs.programs("ssh-keygen");
     LocalCheckout released = new LocalCheckout(root.resolve("released"));
     Files.copy(RELEASED.resolve("0.2.0/keypair.yml"), released.directory().resolve("site.yml"));
     move(Files.createDirectories(LocalCheckout.STATE), root);

@@ -2,8 +2,8 @@ package dev.plumb.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.cli.InProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,7 +137,7 @@ class FirstCheckTest {
 
   @Test
   void reliesOnANewUserAndItsGroupButOnNoOther() throws IOException {
-    assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
+    Needs.root();
     given(
         """
         - {name: account, user: {name: plumb-first, create_home: false}}

@@ -1,8 +1,8 @@
 package dev.plumb.engine.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.remote.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ class HandlerMarkersTest {
   /** A user who can write markers can run handlers as root. */
   @Test
   void letsNobodyElseWriteMarkersWhateverTheUmask(@TempDir Path home) throws Exception {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root and another user");
+    Needs.root();
     Files.setAttribute(home, "unix:uid", 65534);
     Files.setAttribute(home, "unix:mode", 0755);
     Step.Run write = (Step.Run) HandlerMarkers.write(List.of("restart.0123456789ab"));

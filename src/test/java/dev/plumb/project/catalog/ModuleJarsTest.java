@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
+import dev.plumb.Needs;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
@@ -144,16 +145,15 @@ class ModuleJarsTest {
 
   @Test
   void rejectsJarsOfOtherUsers() throws IOException {
+    Needs.root();
     jar("greeting", true);
-    String owner = user;
     user = "somebody";
 
     // A jar of root's is as safe as plumb itself.
-    if (!owner.equals("root")) {
-      assertThat(problem().summary()).isEqualTo("Unsafe module jar");
-    } else {
-      assertThat(load()).hasSize(Modules.all().size() + 1);
-    }
+    assertThat(load()).hasSize(Modules.all().size() + 1);
+
+    Files.setAttribute(folder.resolve("a.jar"), "unix:uid", 65534);
+    assertThat(problem().summary()).isEqualTo("Unsafe module jar");
   }
 
   private List<PlumbModule<?, ?>> load() {

@@ -1,8 +1,8 @@
 package dev.plumb.tool.savedplan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -300,7 +300,7 @@ class PlanConsequencesTest {
 
   @Test
   void plansANotifyingTaskOfAUserThatDoesNotExistYet() throws IOException {
-    assumeTrue("root".equals(System.getProperty("user.name")), "Only root can become any user.");
+    Needs.root();
     int status =
         project.planPlay(
             """

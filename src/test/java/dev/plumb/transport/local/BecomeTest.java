@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.remote.BecomeOptions;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -57,7 +58,7 @@ class BecomeTest {
 
   @Test
   void becomesAnotherUserBySu() {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+    Needs.root();
 
     assertThat(
             asNobody(
@@ -178,7 +179,7 @@ class BecomeTest {
 
   @Test
   void runsInAChangedRoot() {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+    Needs.root();
 
     assertThat(ask(Target.Kind.CHROOT, "/", BecomeOptions.SUDO, RunAs.LOGIN))
         .isEqualTo(Exec.Exited.of(0, "root\n", ""));
@@ -194,7 +195,7 @@ class BecomeTest {
   @ParameterizedTest
   @CsvSource({"-i", "-s", "--login"})
   void passesTheShellOfTheUser(String flags) {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+    Needs.root();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/sudo")), "sudo is not installed");
     BecomeOptions become =
         new BecomeOptions(BecomeOptions.Method.SUDO, Optional.empty(), flags, Optional.empty());

@@ -3,6 +3,7 @@ package dev.plumb.transport.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.Permissions;
@@ -44,7 +45,7 @@ class PlacementTest {
 
   @BeforeEach
   void prepare() throws IOException {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root and another user");
+    Needs.root();
     Files.setPosixFilePermissions(temp, PosixFilePermissions.fromString("rwxr-xr-x"));
     for (String name : List.of("exclusive", "shared", "elsewhere")) {
       Files.createDirectory(temp.resolve(name));
@@ -223,7 +224,7 @@ class PlacementTest {
   @Test
   void countsADirectoryWithAnAccessControlListAsShared() throws Exception {
     Path exclusive = temp.resolve("exclusive");
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/setfacl")), "needs setfacl");
+    Needs.programs("/usr/bin/setfacl");
     assertThat(
             new ProcessBuilder("setfacl", "-m", "u:nobody:rwx", exclusive.toString())
                 .start()
@@ -291,7 +292,7 @@ class PlacementTest {
    */
   @Test
   void losesNoRaceAgainstTheOwnerOfTheDirectory() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/perl")), "the attacker is written in Perl");
+    Needs.programs("/usr/bin/perl");
     Path shared = temp.resolve("shared");
     Path victim = temp.resolve("victim");
     Files.setAttribute(victim, "unix:mode", 0600);

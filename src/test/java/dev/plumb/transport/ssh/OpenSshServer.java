@@ -2,6 +2,7 @@ package dev.plumb.transport.ssh;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.Needs;
 import dev.plumb.remote.BecomeOptions;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.Target;
@@ -92,6 +93,7 @@ public final class OpenSshServer implements AutoCloseable {
 
   /** Creates a key pair and returns the private key. */
   public static Path keygen(Path folder, String name, String... options) throws Exception {
+    Needs.programs("ssh-keygen");
     Path key = folder.resolve(name);
     run(List.of("ssh-keygen", "-q", "-C", name, "-f", key.toString()), options);
     return key;

@@ -2,6 +2,7 @@ package dev.plumb.transport.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.cli.SavedForm;
 import dev.plumb.remote.ssh.SshConfig;
 import dev.plumb.transport.ssh.algorithm.FastCurve;
@@ -25,6 +26,7 @@ class SavedKeysTest {
   @EnumSource
   void readsKeysKnownHostsAndTheConfiguration(SavedForm form)
       throws IOException, InterruptedException {
+    Needs.programs("ssh-keygen");
     Path key = folder.resolve("id");
     Process keygen =
         new ProcessBuilder("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key.toString())

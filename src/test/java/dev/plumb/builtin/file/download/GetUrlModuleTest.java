@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.plumb.Needs;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileAttributes;
@@ -214,6 +215,7 @@ class GetUrlModuleTest {
 
     @Test
     void downloadsAndChecks() throws IOException {
+      Needs.programs("curl");
       LocalModuleRunner local = LocalModuleRunner.in(folder);
       String spec = yaml("{url: URL/open, dest: DIR/a b, mode: 0600, checksum: 'sha256:SUM'}");
       local.apply(getUrl, spec);
@@ -228,6 +230,7 @@ class GetUrlModuleTest {
 
     @Test
     void replacesAForcedDownloadOnlyWhenItsContentDiffers() throws IOException {
+      Needs.programs("curl");
       LocalModuleRunner local = LocalModuleRunner.in(folder);
       String spec = yaml("{url: URL/open, dest: DIR/, force: true}");
       Files.writeString(folder.resolve("open"), "old");
@@ -277,6 +280,7 @@ class GetUrlModuleTest {
     private String said = "";
 
     private int run(Downloader downloader, String yaml) {
+      Needs.programs(downloader == Downloader.CURL ? "curl" : "wget");
       GetUrlSpec spec = getUrl.read(yaml);
       GetUrlModule.Found found = new GetUrlModule.Found(NOTHING, NOTHING, downloader);
       Exec ending = LocalModuleRunner.in(folder).run(getUrl.plan(spec, found).plan()).getLast();
