@@ -66,7 +66,7 @@ twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --so
   state=$states/$({ echo "$commit $subject $base_dir $subnet $(boot_id) ${source_entries[*]}" && twin_recipe && cat "$shared"/twins "$shared"/vars.y[m]l 2>/dev/null; describe_preparation; } | sha256sum | cut -c1-16)
   drop_states "$state"
   if [[ -e $state/complete ]]; then
-    say "using the kept state after $revision"
+    say "using the kept state after $revision. To drop it: $lab_command down --forget"
   else
     make_state "$state" "$commit" "$revision"
   fi

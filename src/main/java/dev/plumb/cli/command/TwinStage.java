@@ -111,12 +111,12 @@ record TwinStage(String name, TwinCommand command) {
           if (!trial.run(playbooks)) {
             write("settled", List.of());
           }
-          trial.examineBase();
+          trial.findings().examineBase();
         }
         default -> {
           boolean _ = trial.run(playbooks);
-          trial.examineChange(edited(), runs.inventoryPaths(), playbooks.main());
-          trial.nameHostsWithoutTwin(lines("peers"));
+          trial.findings().examineChange(edited(), runs.inventoryPaths(), playbooks.main());
+          trial.findings().nameHostsWithoutTwin(lines("peers"));
           unread(hosts).ifPresent(report::untested);
           lines("notes").forEach(report::untested);
         }

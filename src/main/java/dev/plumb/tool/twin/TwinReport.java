@@ -113,7 +113,7 @@ public final class TwinReport {
   void lockedOut(HostName twin, String base) {
     lockedOut.add(twin);
     untestedChange(
-        "%s already leaves %s unreachable. If it forbids the login, set another ansible_user in tests/vars.yml."
+        "%s already leaves %s unreachable. Correct the cause in tests/vars.yml, for example with another ansible_user."
             .formatted(base, twin));
   }
 

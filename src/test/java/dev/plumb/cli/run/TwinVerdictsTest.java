@@ -144,15 +144,15 @@ class TwinVerdictsTest {
   private void commit() {
     Session base = new Session();
     base.run();
-    base.trial.examineBase();
+    base.trial.findings().examineBase();
     hasBase = true;
   }
 
   private String test() throws IOException {
     Session change = new Session();
     change.run();
-    change.trial.examineChange(edited, change.runs.inventoryPaths(), change.playbooks);
-    change.trial.nameHostsWithoutTwin(List.of());
+    change.trial.findings().examineChange(edited, change.runs.inventoryPaths(), change.playbooks);
+    change.trial.findings().nameHostsWithoutTwin(List.of());
     Path page = top.resolve("test.md");
     var _ =
         change.runs.report(
