@@ -23,4 +23,7 @@ public interface Confinement {
   default Optional<InputUses> uses() {
     return Optional.empty();
   }
+
+  /** Called for a failure that {@code failed_when: false} keeps out of the next result. */
+  default void hidesFailure(HostName host, Task task) {}
 }

@@ -319,6 +319,12 @@ public final class HostTask {
           Outcome.unknownUntilApply(String.valueOf(e.getMessage()))
               .because(ResultCause.Kind.UNKNOWN_VALUE);
     }
+    if (outcome.failed() && instance().task().neverFails()) {
+      on.context()
+          .gate()
+          .confinement()
+          .ifPresent(test -> test.hidesFailure(host().name(), instance().task()));
+    }
     if (withheld && outcome.status() == Status.CHANGED) {
       hosts.repair().addOmission(this);
     }

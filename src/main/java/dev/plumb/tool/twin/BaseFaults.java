@@ -20,10 +20,13 @@ import java.util.stream.Stream;
 
 /** What does not work on the twins with the base revision. Thread-safe. */
 public final class BaseFaults {
-  /** Times, process IDs, sizes and the names of temporary files differ from run to run. */
+  /**
+   * Times, process IDs, sizes and the names of temporary files differ from run to run, unlike
+   * statuses.
+   */
   private static final Pattern VARYING =
       Pattern.compile(
-          "(?<=\\btmp[./-]?|\\.plumb[.-])[\\w.-]+|\\b[0-9a-f]{8,}\\b|\\d+(\\.\\d+)? ?m?s\\b|\\d+"
+          "(?<=\\btmp[./-]?|\\.plumb[.-])[\\w.-]+|\\b[0-9a-f]{8,}\\b|\\d+(\\.\\d+)? ?m?s\\b|(?<!\\d|status[ =]|code |HTTP )\\d+"
               + "|\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)\\b");
 
   /** The kinds of entries. */

@@ -86,7 +86,18 @@ final class Blame {
         ? Optional.of(
             "It fails on %s too, but with another error, so the change may be a cause. %s"
                 .formatted(base.name(), gaps.remedy(trace, error)))
-        : gaps.behind(trace, error, down(trace.host)).or(() -> afterDoubt(trace.host));
+        : gaps.behind(trace, error, down(trace.host))
+            .or(() -> lack(trace.host, error))
+            .or(() -> afterDoubt(trace.host));
+  }
+
+  /** Returns what an error names, and the twin lacks with the base too. */
+  private Optional<String> lack(HostName host, String error) {
+    return base.faults().of(Kind.LACK, host).stream()
+        .map(List::getFirst)
+        .filter(thing -> Gaps.names(error, thing.substring(thing.indexOf(' ') + 1)))
+        .findFirst()
+        .map(thing -> TwinFindings.lacks(host, thing));
   }
 
   private Optional<String> afterDoubt(HostName host) {
@@ -129,6 +140,7 @@ final class Blame {
     String log = outage.problem().detail();
     Optional<String> doubt =
         gaps.behind(outage.host(), log, Set.of(Gaps.stem(outage.service())), down)
+            .or(() -> lack(outage.host(), log))
             .or(() -> afterDoubt(outage.host()));
     doubt.ifPresent(
         why ->

@@ -25,6 +25,8 @@ public record Edit(Kind kind, EditedFile file, Set<Integer> lines, String name) 
     /** Its name is the line, which no report shows. */
     INVENTORY_LINE,
     FILE,
+    /** A file that is gone, although a playbook names it. */
+    REMOVED_FILE,
     /** A list of roles or collections, which are installed outside the repository. */
     REQUIREMENTS
   }
@@ -47,6 +49,7 @@ public record Edit(Kind kind, EditedFile file, Set<Integer> lines, String name) 
       case PLAY -> "the play \"%s\" (%s)".formatted(name, at);
       case VARIABLE -> "the variable %s (%s)".formatted(name, at);
       case REMOVED_VARIABLE -> "the removal of the variable %s (%s)".formatted(name, file.name());
+      case REMOVED_FILE -> "the removal of the file " + file.name();
       case INVENTORY_LINE -> "the line " + at;
       case FILE, REQUIREMENTS -> "the file " + file.name();
     };

@@ -58,7 +58,12 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFil
 
   List<Edit> of(EditedFile file) {
     if (!Files.exists(file.path())) {
-      return List.of();
+      return has(OF_FILES, file)
+              && !has(OF_ROLE, file)
+              && !YAML.matcher(file.baseName()).find()
+              && isNamed.test(file)
+          ? whole(Kind.REMOVED_FILE, file)
+          : List.of();
     }
     if (isCopied.test(file.path())) {
       return whole(Kind.FILE, file);

@@ -161,7 +161,7 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
     return ServiceStatus.stem(title.replaceFirst("^container | of \\S+$", ""));
   }
 
-  private static boolean names(String text, String name) {
+  static boolean names(String text, String name) {
     return Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + "(?![\\w-]|\\.\\w)")
         .matcher(text)
         .find();

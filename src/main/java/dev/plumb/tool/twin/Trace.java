@@ -64,6 +64,9 @@ final class Trace {
   boolean hasChanged;
   boolean hasUndeclaredReach;
 
+  /** Whether its next result only looks like a success. */
+  boolean hasHiddenFailure;
+
   /** Why it was skipped, or its failure ignored. */
   Optional<String> omission = Optional.empty();
 
@@ -106,12 +109,14 @@ final class Trace {
   void add(TaskResult result) {
     name = result.task();
     hasChanged |= result.status() == Status.CHANGED;
-    hasSucceeded |= result.status() == Status.CHANGED || result.status() == Status.OK;
+    hasSucceeded |=
+        !hasHiddenFailure && (result.status() == Status.CHANGED || result.status() == Status.OK);
     if (result.status() == Status.SKIPPED) {
       omission = Optional.of(result.message().orElse("it has nothing to do"));
-    } else if (result.problem().isPresent()) {
+    } else if (result.problem().isPresent() || hasHiddenFailure) {
       omission = Optional.of("it fails, which the playbook accepts");
     }
+    hasHiddenFailure = false;
   }
 
   String label() {

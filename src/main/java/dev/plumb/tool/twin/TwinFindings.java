@@ -85,8 +85,8 @@ public final class TwinFindings {
                                       "The services of %s could not be listed, so some may be down."
                                           .formatted(twin))));
     }
-    Coverage coverage =
-        new Coverage(
+    EditCoverage coverage =
+        new EditCoverage(
             trial.applied(),
             trial.gaps(trial.applied()),
             down,
@@ -121,14 +121,19 @@ public final class TwinFindings {
     nameLacks();
   }
 
+  static String lacks(HostName twin, String thing) {
+    return "%s has no %s. If the real host has it, provide it in tests/prepare.yml."
+        .formatted(twin, thing);
+  }
+
   private void nameLacks() {
     for (HostName twin : trial.twins().names()) {
-      for (List<String> thing : trial.base().faults().of(BaseFaults.Kind.LACK, twin)) {
-        trial
-            .report()
-            .lack(
-                "%s has no %s. Provide it in tests/prepare.yml.".formatted(twin, thing.getFirst()));
-      }
+      // A new task may need a certificate that the base does not.
+      String errors = String.join("\n", trial.errors().getOrDefault(twin, Set.of()));
+      Stream.concat(
+              trial.base().faults().of(BaseFaults.Kind.LACK, twin).stream().map(List::getFirst),
+              state(twin).stream().flatMap(state -> state.lacks(errors).stream()))
+          .forEach(thing -> trial.report().lack(lacks(twin, thing)));
     }
     List<String> blocked = trial.runner().blocked().stream().sorted().toList();
     if (!blocked.isEmpty()) {

@@ -178,4 +178,11 @@ final class TwinRun implements Confinement {
         false,
         Map.of());
   }
+
+  @Override
+  public void hidesFailure(HostName host, Task task) {
+    synchronized (traces) {
+      traces.of(host, task.location().place()).hasHiddenFailure = true;
+    }
+  }
 }

@@ -141,6 +141,10 @@ final class YamlEdits {
 
   private void addTask(Value.Entries task, List<Object> around) {
     Map<String, Value> keywords = without(task, List.of());
+    // Tasks notify a handler by its name.
+    if (around.contains("handlers") || file.name().matches("(.*/)?handlers/.*")) {
+      task.get("name").ifPresent(name -> keywords.put("name", name));
+    }
     Optional<String> include =
         keywords.keySet().stream().filter(INCLUDE.asMatchPredicate()).findAny();
     if (include.isPresent()) {
@@ -175,7 +179,10 @@ final class YamlEdits {
 
   private static Map<String, Value> without(Value.Entries item, List<String> keys) {
     Map<String, Value> rest = new LinkedHashMap<>(item.map());
-    Stream.concat(keys.stream(), Stream.of("name", "tags")).forEach(rest::remove);
+    Stream.concat(keys.stream(), Stream.of("name")).forEach(rest::remove);
+    if (!String.valueOf(rest.get("tags")).contains("never")) {
+      rest.remove("tags");
+    }
     return rest;
   }
 

@@ -253,10 +253,68 @@ class TwinVerdictsTest {
         .startsWith("# plumb test: not tested\n")
         .contains(
             "\"Start\" on web1 fails. It fails on main too, but with another error",
-            "web1 has no certificate out/cert.pem. Provide it in tests/prepare.yml.");
+            "web1 has no certificate out/cert.pem.");
 
     write("site.yml", PLAY + GREETING + start.replace("cert.pem", "{{ wrokers }}"));
     assertThat(test()).startsWith("# plumb test: failed\n").contains("wrokers");
+  }
+
+  @Test
+  void doubtsWhatOnlyLooksTried() throws IOException {
+    String tasks =
+        """
+            - {name: Homes, file: {path: 'OUT/{{ item.name }}', state: directory}, loop: '{{ homes }}', when: item.wanted}
+            - {name: Old, template: {src: old.j2, dest: OUT/old}, when: 1 == 2}
+            - {name: Migrate, command: 'true', failed_when: false, changed_when: false}
+            - {name: Cleanup, file: {path: OUT/gone, state: absent}}
+          handlers:
+            - {name: Reload, command: 'true'}
+        """;
+    write("site.yml", PLAY + tasks);
+    write("templates/old.j2", "old");
+    write("group_vars/web.yml", "homes: [{name: a, wanted: true}, {name: b, wanted: false}]");
+    commit();
+    write("group_vars/web.yml", "homes: [{name: a, wanted: true}, {name: c, wanted: false}]");
+    write("templates/old.j2", "");
+    Files.delete(top.resolve("project/templates/old.j2"));
+    write(
+        "site.yml",
+        PLAY
+            + tasks
+                .replace("command: 'true', failed", "command: nosuchprogram, failed")
+                .replace("absent}", "absent}, tags: never")
+                .replace("Reload", "Load"));
+
+    assertThat(test())
+        .contains(
+            "The variable homes (group_vars/web.yml:1) is not tested. It has changed nothing, and \"Homes\" on web1 has left out an item",
+            "The removal of the file templates/old.j2 is not tested.",
+            "\"Migrate\" on web1 has done nothing: it fails, which the playbook accepts.",
+            "The task \"Cleanup\" (site.yml:7) is not tested.",
+            "The task \"Load\" (site.yml:9) is not tested.");
+  }
+
+  @Test
+  void blamesNoNewTaskForWhatTheBaseLacks() throws IOException {
+    String start = "    - {name: Start, command: cat OUT/cert.pem}\n";
+    write("site.yml", PLAY + start);
+    commit();
+    write(
+        "site.yml",
+        PLAY + start + "    - copy: {src: OUT/cert.pem, remote_src: true, dest: OUT/copy}\n");
+
+    assertThat(test()).startsWith("# plumb test: not tested\n");
+  }
+
+  @Test
+  void tellsExitStatusesApart() throws IOException {
+    String ask = "    - {name: Ask, shell: 'exit $(cat OUT/motd)'}\n";
+    write("group_vars/web.yml", "greeting: 1\n");
+    write("site.yml", PLAY + GREETING + ask);
+    commit();
+    write("group_vars/web.yml", "greeting: 2\n");
+
+    assertThat(test()).contains("but with another error");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.plumb.tool.twin;
 
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.outage.ServiceStatus;
+import dev.plumb.project.playbook.Task;
 import dev.plumb.tool.twin.Edit.Kind;
 import dev.plumb.value.HostName;
 import java.nio.file.Path;
@@ -18,8 +19,11 @@ import java.util.stream.Stream;
  * The rule for "not tested": an edit is tested if a task that uses it has succeeded, for a service
  * that runs, and no task that uses it was kept from its work.
  */
-final class Coverage {
+final class EditCoverage {
   private static final String OTHER_HOSTS = "If it is for other hosts, name them with --limit.";
+
+  private static final String CONDITION =
+      "To meet a condition, use tests/vars.yml, --limit, --release or --image.";
 
   private final Traces traces;
   private final List<Trace> all;
@@ -35,7 +39,8 @@ final class Coverage {
    * @param down the services that should run on each twin, and do not
    * @param hosts the names of the inventory's hosts
    */
-  Coverage(Traces traces, Gaps gaps, Map<HostName, List<ServiceStatus>> down, Set<String> hosts) {
+  EditCoverage(
+      Traces traces, Gaps gaps, Map<HostName, List<ServiceStatus>> down, Set<String> hosts) {
     this.traces = traces;
     this.all = traces.ended();
     this.gaps = gaps;
@@ -116,6 +121,12 @@ final class Coverage {
               .flatMap(each -> each);
       // The base has the same roles, so any of its faults may be theirs.
       case REQUIREMENTS -> all.stream();
+      // Another file of that name may have taken its place.
+      case REMOVED_FILE ->
+          all.stream()
+              .filter(
+                  each ->
+                      each.files.stream().anyMatch(file -> file.endsWith(edit.file().baseName())));
     };
   }
 
@@ -161,7 +172,7 @@ final class Coverage {
   }
 
   private boolean isOfConnection(Edit edit) {
-    return traces.ofConnections().stream().anyMatch(defines(edit).and(Coverage::isOfLogin));
+    return traces.ofConnections().stream().anyMatch(defines(edit).and(EditCoverage::isOfLogin));
   }
 
   private static boolean isIncluded(Trace trace, String target) {
@@ -219,8 +230,24 @@ final class Coverage {
       return Optional.of(
           "Its guard has kept it from running, as it would on a host that has the base. Try it on a new host, with plumb test without --base.");
     }
+    Optional<Trace> loop =
+        users.stream()
+            .filter(
+                user ->
+                    user.hasSucceeded
+                        && user.omission.isPresent()
+                        && user.task.flatMap(Task::loop).isPresent())
+            .findFirst();
+    if (loop.isPresent()
+        && Set.of(Kind.TASK, Kind.VARIABLE, Kind.INVENTORY_LINE).contains(edit.kind())) {
+      return Optional.of(
+          "It has changed nothing, and %s has left out an item: %s. %s"
+              .formatted(loop.get().label(), loop.get().omission.orElseThrow(), CONDITION));
+    }
     return edit.kind() == Kind.FILE && users.stream().allMatch(user -> writes(user, edit))
-        ? Optional.of("It has changed nothing on any twin. " + OTHER_HOSTS)
+        ? Optional.of(
+            "It has changed nothing on any twin. Unless only a comment differs, the edit is in a branch that they do not take. "
+                + CONDITION)
         : Optional.empty();
   }
 
@@ -236,8 +263,8 @@ final class Coverage {
   private String unused(Edit edit, List<Trace> users) {
     Optional<Trace> omitted = users.stream().filter(user -> user.omission.isPresent()).findFirst();
     if (omitted.isPresent()) {
-      return "%s has done nothing: %s. To meet a condition, use tests/vars.yml, --limit, --release or --image."
-          .formatted(omitted.get().label(), omitted.get().omission.orElseThrow());
+      return "%s has done nothing: %s. %s"
+          .formatted(omitted.get().label(), omitted.get().omission.orElseThrow(), CONDITION);
     }
     return switch (edit.kind()) {
       case TASK, GUARDED_TASK, INCLUDE, PLAY ->
@@ -250,9 +277,11 @@ final class Coverage {
               .map(
                   other ->
                       "On the twins, %s overrides it. %s".formatted(other.place(), OTHER_HOSTS))
-              .orElse("No task that has run uses it. " + OTHER_HOSTS);
+              .orElse("No task that has run uses it. " + CONDITION);
+      case REMOVED_FILE ->
+          "A task still names it, and has not run. Remove the task too, or keep the file.";
       case REMOVED_VARIABLE, INVENTORY_LINE, FILE, REQUIREMENTS ->
-          "No task that has run uses it. " + OTHER_HOSTS;
+          "No task that has run uses it. " + CONDITION;
     };
   }
 }
