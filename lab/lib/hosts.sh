@@ -61,6 +61,11 @@ link_packages() {
   find "$1" -maxdepth 3 -name '*.deb' -exec cp --link --no-clobber --target-directory="$2" {} + 2>/dev/null || true
 }
 
+# apt takes a file of the right name and size, so a package from one project's source must not reach other labs.
+keep_packages() { # DIRECTORY
+  [[ -e $lab_dir/sources/entries ]] || link_packages "$1" "$cache_dir/apt"
+}
+
 # A machine that is a container itself may lack one, and then `docker run --privileged` needs help; see host-files.
 has_every_capability() {
   local bounds
@@ -232,7 +237,7 @@ power_off() {
 remove_host() {
   power_off "$1"
   end_processes "$1"
-  link_packages "$lab_dir/hosts/$1" "$cache_dir/apt"
+  keep_packages "$lab_dir/hosts/$1"
   release_memory "$lab_dir/hosts/$1"
   rm -rf "$lab_dir/hosts/$1"
 }
@@ -245,7 +250,7 @@ remove_hosts() {
   done
   end_processes
   remove_cgroups
-  link_packages "$lab_dir/hosts" "$cache_dir/apt"
+  keep_packages "$lab_dir/hosts"
   release_memory "$lab_dir/hosts"/*
   rm -rf "$lab_dir/hosts"
 }
