@@ -77,14 +77,16 @@ class TwinsTest {
     List<String> addresses = List.of("web1\tone", "db1\ttwo");
     Twins twins =
         Twins.read(addresses, List.of("web1\t22\troot\tweb1 real", "db1\t22\troot\tdb1"), "key");
-    assertThat(twins.redirect(inventory).vars().get(new HostName("web1")).get("ansible_host"))
-        .hasToString("real");
+    assertThat(twins.redirect(inventory).vars().get(new HostName("web1")))
+        .asString()
+        .contains("ansible_host=real");
     assertThat(twins.login(target("web1", Target.Kind.SSH, "real")).orElseThrow().address())
         .isEqualTo("one");
     Twins shared =
         Twins.read(addresses, List.of("web1\t22\troot\treal", "db1\t22\troot\treal"), "key");
-    assertThat(shared.redirect(inventory).vars().get(new HostName("web1")).get("ansible_host"))
-        .hasToString("one");
+    assertThat(shared.redirect(inventory).vars().get(new HostName("web1")))
+        .asString()
+        .contains("ansible_host=one");
   }
 
   private List<String> chosen(boolean isLimited, String... hosts) {
