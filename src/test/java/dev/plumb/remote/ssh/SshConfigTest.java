@@ -3,6 +3,7 @@ package dev.plumb.remote.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.plumb.Needs;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import java.nio.charset.StandardCharsets;
@@ -83,6 +84,7 @@ class SshConfigTest {
         "elsewhere"
       })
   void findsTheOptionsThatSshFinds(String destination) throws Exception {
+    Needs.programs("ssh");
     Files.createDirectory(folder.resolve("parts"));
     Files.writeString(
         folder.resolve("parts/b.conf"), "Host elsewhere\nHostName far.away\nUser included\n");

@@ -2,6 +2,7 @@ package dev.plumb.transport.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.remote.BecomeOptions;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -332,6 +333,7 @@ class LocalHostTest {
 
   @Test
   void asksDifferentUsersInOneRoundTrip() {
+    Needs.root();
     List<Reply> replies =
         host.send(
             List.of(
