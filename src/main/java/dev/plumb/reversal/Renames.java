@@ -139,8 +139,10 @@ final class Renames implements Preludes.Work {
             || run.hasStopped(host.name())
             || !run.outages().remaining(host.name()).isEmpty();
     Map<Begun, Optional<Presence>> open = new LinkedHashMap<>();
-    for (Begun each : begun.getOrDefault(host.name(), List.of())) {
-      Optional<Presence> found = each.replacement().presence(host);
+    List<Begun> all = begun.getOrDefault(host.name(), List.of());
+    List<Replacement> replacements = all.stream().map(Begun::replacement).toList();
+    for (Begun each : all) {
+      Optional<Presence> found = each.replacement().presence(host, replacements);
       if (found.filter(known -> known.isInPlace(mustRun)).isEmpty()) {
         open.put(each, found);
       }
@@ -194,7 +196,9 @@ final class Renames implements Preludes.Work {
             .filter(
                 each ->
                     each.isCertain()
-                        || each.presence(host).filter(found -> !found.isInPlace(true)).isPresent())
+                        || each.presence(host, byTurn.getOrDefault(true, List.of()))
+                            .filter(found -> !found.isInPlace(true))
+                            .isPresent())
             .toList();
     HostPrune removal =
         new HostPrune(

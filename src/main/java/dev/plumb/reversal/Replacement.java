@@ -20,6 +20,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,13 +95,24 @@ record Replacement(
     return successors.stream().anyMatch(each -> use(each.task()).equals(use(task)));
   }
 
-  /** Asks a host for the successors; empty if it does not answer. */
-  Optional<Presence> presence(HostRun host) {
+  /**
+   * Asks a host for the successors; empty if it does not answer.
+   *
+   * @param all the replacements on that host. Those of one loop share their successors
+   */
+  Optional<Presence> presence(HostRun host, List<Replacement> all) {
+    long lost =
+        all.stream()
+            .filter(each -> !Collections.disjoint(each.paths(), paths()))
+            .flatMap(Replacement::formerUnits)
+            .count();
     try {
       return !host.isUnreachable()
               && host.session()
                       .queryNow(
-                          RoundTrip.Cause.LATER_PROBES, leftovers.getFirst().owner().as(), probe())
+                          RoundTrip.Cause.LATER_PROBES,
+                          leftovers.getFirst().owner().as(),
+                          probe(lost))
                   instanceof Reading.Observed<Presence>(Presence found)
           ? Optional.of(found)
           : Optional.empty();
@@ -133,8 +145,12 @@ record Replacement(
         .anyMatch(each -> Dependencies.UNIT_STATES.contains(each.now().kind()));
   }
 
-  private Probe<Presence> probe() {
-    List<String> paths = successors.stream().map(HostDifferences.Declared::path).toList();
+  private List<String> paths() {
+    return successors.stream().map(HostDifferences.Declared::path).toList();
+  }
+
+  private Probe<Presence> probe(long lost) {
+    List<String> paths = paths();
     List<String> units =
         formerUnits()
             .flatMap(
@@ -147,7 +163,7 @@ record Replacement(
     return Probe.output(
             Command.shell(
                 LOOK, Stream.concat(paths.stream(), units.stream()).toArray(String[]::new)))
-        .map(output -> presence(output.lines().toList(), units));
+        .map(output -> read(output.lines().toList(), units, lost));
   }
 
   private Stream<Thing> formerUnits() {
@@ -158,13 +174,13 @@ record Replacement(
   }
 
   /** Among more units than a loop has lost, one that nothing has started may be meant to be so. */
-  private Presence presence(List<String> lines, List<String> units) {
+  private static Presence read(List<String> lines, List<String> units, long lost) {
     List<String> running =
         units.stream()
             .filter(unit -> lines.contains("active " + unit) || lines.contains("reloading " + unit))
             .toList();
     long stopped = units.stream().filter(unit -> lines.contains("inactive " + unit)).count();
-    boolean suffice = running.size() >= Math.min(units.size(), formerUnits().count());
+    boolean suffice = running.size() >= Math.min(units.size(), lost);
     return new Presence(
         lines.stream().noneMatch(line -> line.startsWith("absent ")),
         suffice && running.size() + stopped == units.size(),
