@@ -178,7 +178,7 @@ make_state() { # STATE COMMIT REVISION
     run_base base-test "$2" "$3"
   fi
   mkdir "$state/shared"
-  find "$shared" -type f \( -name faults -o -name blocked -o -name settled -o -name notes -o -name generated.tar \) -exec cp -t "$state/shared" {} +
+  find "$shared" -maxdepth 1 -type f \( -name faults -o -name blocked -o -name settled -o -name notes -o -name generated.tar \) -exec cp -t "$state/shared" {} +
   # The next test tries such a base again.
   [[ -e $shared/notes ]] || touch "$state/complete"
 }

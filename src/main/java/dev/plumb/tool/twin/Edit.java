@@ -24,6 +24,8 @@ public record Edit(Kind kind, EditedFile file, Set<Integer> lines, String name) 
     REMOVED_VARIABLE,
     /** Its name is the line, which no report shows. */
     INVENTORY_LINE,
+    /** An inventory that the test has not read. */
+    OTHER_INVENTORY,
     FILE,
     /** A file that is gone, although a playbook names it. */
     REMOVED_FILE,
@@ -51,7 +53,7 @@ public record Edit(Kind kind, EditedFile file, Set<Integer> lines, String name) 
       case REMOVED_VARIABLE -> "the removal of the variable %s (%s)".formatted(name, file.name());
       case REMOVED_FILE -> "the removal of the file " + file.name();
       case INVENTORY_LINE -> "the line " + at;
-      case FILE, REQUIREMENTS -> "the file " + file.name();
+      case FILE, OTHER_INVENTORY, REQUIREMENTS -> "the file " + file.name();
     };
   }
 }

@@ -112,6 +112,7 @@ final class EditCoverage {
               .filter(each -> each.variables.stream().anyMatch(defines(edit)));
       case REMOVED_VARIABLE -> byVariable.getOrDefault(edit.name(), List.of()).stream();
       case INVENTORY_LINE -> ofLine(edit);
+      case OTHER_INVENTORY -> Stream.empty();
       case FILE ->
           Stream.of(
                   copiers(edit.path()),
@@ -278,6 +279,7 @@ final class EditCoverage {
                   other ->
                       "On the twins, %s overrides it. %s".formatted(other.place(), OTHER_HOSTS))
               .orElse("No task that has run uses it. " + CONDITION);
+      case OTHER_INVENTORY -> "The test has read another inventory. Name this one with -i.";
       case REMOVED_FILE ->
           "A task still names it, and has not run. Remove the task too, or keep the file.";
       case REMOVED_VARIABLE, INVENTORY_LINE, FILE, REQUIREMENTS ->

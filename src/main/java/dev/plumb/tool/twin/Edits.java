@@ -38,6 +38,8 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFil
   private static final Pattern OF_ROLE =
       Pattern.compile("(^|/)roles/[^/]+/(tasks|handlers|vars|defaults)/");
   private static final Pattern OF_HOSTS = Pattern.compile("(^|/)(group|host)_vars/");
+  private static final Pattern OF_INVENTORIES =
+      Pattern.compile("(^|/)(inventor(y|ies)(/|[\\w.-]*$)|hosts(\\.\\w+)?$)");
   private static final Pattern OF_PEOPLE =
       Pattern.compile("(?i)(^|/)(readme[^/]*|\\.git\\w+|\\.keep)$");
   private static final Pattern YAML = Pattern.compile("\\.(ya?ml|json)$|(group|host)_vars/[^.]+$");
@@ -81,6 +83,12 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFil
     // A role can be called "files".
     if (has(OF_FILES, file) && !has(OF_ROLE, file)) {
       return whole(Kind.FILE, file);
+    }
+    if (has(OF_INVENTORIES, file)
+        && !has(OF_HOSTS, file)
+        && !has(OF_ROLE, file)
+        && !isNamed.test(file)) {
+      return whole(Kind.OTHER_INVENTORY, file);
     }
     Optional<Value> now = has(YAML, file) ? document(file.path()) : Optional.empty();
     if (!has(OF_TASKS, file)

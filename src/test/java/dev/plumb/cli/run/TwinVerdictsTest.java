@@ -216,6 +216,7 @@ class TwinVerdictsTest {
     write("hosts.ini", "[web]\nweb1\nweb2\n[db]\ndb1 port=2\n");
     write("templates/motd.j2", "{{ greeting }}{% if 'db' in group_names %}{{ typo }}{% endif %}\n");
     write("conf/ubuntu.conf", "x");
+    write("inventory/staging.yml", "all: {hosts: {stage1: }}");
     write("backup.yml", "- {hosts: db, tasks: [{name: Dump, command: dump}]}");
     write(
         "site.yml",
@@ -234,6 +235,7 @@ class TwinVerdictsTest {
             "The line hosts.ini:5 is not tested.",
             "The file templates/motd.j2 is not tested. It has changed nothing on any twin.",
             "The file conf/ubuntu.conf is not tested.",
+            "The file inventory/staging.yml is not tested. The test has read another inventory.",
             "The task \"Dump\" (backup.yml:1) is not tested. No twin has run it.",
             "The task \"Once\" (site.yml:5) is not tested.",
             "The task \"Ubuntu\" (site.yml:6) is not tested. \"Ubuntu\" on web1 has done nothing: the condition 1 == 2 does not hold.",
