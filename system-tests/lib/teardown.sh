@@ -7,7 +7,8 @@ readonly kept_packages=(curl gpg iptables libsasl2-modules logrotate openssh-cli
 
 # What else stays: the records of dpkg, apt and ucf; backups by the tools for users; directories that containerd and npm make for
 # others to use; docker's data directory, which the lab mounts, with the mode that docker gave it; plumb's own empty directories and list.
-stays='var/lib/(dpkg|apt|ucf)/|etc/(group|gshadow|passwd|shadow|subuid|subgid)-|etc/cni|usr/local/lib/node_modules d|var/lib/(docker|containerd) d'
+# The lab's link to containerd's store goes.
+stays='var/lib/(dpkg|apt|ucf)/|etc/(group|gshadow|passwd|shadow|subuid|subgid)-|etc/cni|usr/local/lib/node_modules d|var/lib/(docker d|containerd l)'
 readonly stays+='|var/lib/plumb(/daemons|/jobs|/unfinished)? d|var/lib/plumb/temporary( |$)'
 
 teardown() {

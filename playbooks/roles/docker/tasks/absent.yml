@@ -56,13 +56,6 @@
   args:
     onlyif: test -d /var/lib/docker && { ! mountpoint -q /var/lib/docker || test -n "$(ls -A /var/lib/docker)"; }
 
-- name: remove the data of containerd
-  shell: |
-    [ -L /var/lib/containerd ] || find /var/lib/containerd -xdev -mindepth 1 -delete
-    mountpoint -q --nofollow /var/lib/containerd || rm -d /var/lib/containerd
-  args:
-    onlyif: test -e /var/lib/containerd && { ! mountpoint -q --nofollow /var/lib/containerd || test -n "$(ls -A /var/lib/containerd)"; }
-
 # Network namespaces that docker keeps as mounts.
 - name: unmount docker's namespaces # noqa: risky-shell-pipe -- xargs fails without input
   shell: findmnt -rno TARGET | grep '^/run/docker/' | xargs umount
@@ -78,6 +71,7 @@
     - /etc/docker
     - /etc/systemd/system/docker.service.d
     - /etc/systemd/system/docker.service.wants
+    - /var/lib/containerd
     # The Dockerfiles of the images, which can have secrets.
     - /var/lib/plumb/dockerfiles
     - /run/docker
