@@ -49,6 +49,36 @@ class FactsTest {
   }
 
   @Test
+  void areNotGatheredForAVariableThatIsNamedLikeAnInterface() {
+    run.run(
+        """
+        - hosts: b
+          tasks:
+            - debug: {msg: "${ansible_lan} ${hostvars.a.ansible_user2}"}
+        """,
+        "all: {hosts: {a: {ansible_user2: ann}, b: {ansible_lan: 10.0.0.0/8}}}",
+        RunOptions.Mode.APPLY,
+        options -> options);
+
+    assertThat(run.messages()).containsExactly("10.0.0.0/8 ann");
+  }
+
+  @Test
+  void areGatheredForAnUndefinedVariableThatIsNamedLikeAnInterface() {
+    run.expectFacts("a", "one");
+
+    run.apply(
+        """
+        - hosts: a
+          tasks:
+            - debug: {msg: "${ansible_tailscale0!'none'}"}
+        """);
+
+    assertThat(run.messages()).containsExactly("none");
+    assertThat(run.summary("a").roundTrips()).isEqualTo(1);
+  }
+
+  @Test
   void overrideTheInventoryInHostVars() {
     run.expectFacts("b", "gathered");
 

@@ -32,9 +32,7 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
   private static final Pattern INTERFACE =
       Pattern.compile(
           "ansible_(lo|(eth|host|wlan|bond|br|docker|vlan|tun|tap|tunl|wg|team|virbr|ib|dummy)\\d\\w*"
-              + "|en[ospx]\\w+|wl[ospx]\\w+|br_\\w+|docker_gwbridge|weave|vxlan\\w+"
-              // No setting of Ansible is one word with a number.
-              + "|[a-z]+\\d+(_\\d+)?|wg_\\w+|zt[a-z0-9]+|wan|lan)");
+              + "|en[ospx]\\w+|wl[ospx]\\w+|br_\\w+|docker_gwbridge|weave|vxlan\\w+)");
 
   record Spec(
       @Arg(

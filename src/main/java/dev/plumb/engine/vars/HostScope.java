@@ -283,6 +283,7 @@ public final class HostScope implements Scope {
         .or(() -> pick(run.roleDefaults(play).map(), name))
         .or(() -> pick(run.defaults(), name))
         .or(() -> addedFact(name))
+        .or(() -> otherInterface(name))
         .or(
             () ->
                 name.equals(HostVars.FACTS)
@@ -341,6 +342,18 @@ public final class HostScope implements Scope {
     if (!run.isFact(name)) {
       return run.isSetByTask(name) ? pick(host.facts(), name) : Optional.empty();
     }
+    return gathered(name);
+  }
+
+  /** An interface can have any name, so a variable of the project takes precedence. */
+  private Optional<Value> otherInterface(String name) {
+    boolean mayBeFact =
+        RunVars.mayBeInterface(name)
+            || (name.startsWith("ansible_") && host.facts().containsKey(name));
+    return mayBeFact ? gathered(name) : Optional.empty();
+  }
+
+  private Optional<Value> gathered(String name) {
     usedTaskResults |= run.isSetByTask(HostVars.FACTS);
     boolean stale = notYetSet.test(HostVars.FACTS);
     boolean missing = !host.factsGathered() && (play.gatherFacts() || host.awaitsFacts());
@@ -410,7 +423,10 @@ public final class HostScope implements Scope {
     if (path.equals(HostVars.FACTS)
         && host.awaitsFacts()
         && known.get("system").isEmpty()
-        && member.map(name -> run.isFact("ansible_" + name)).orElse(true)) {
+        && member
+            .map(name -> "ansible_" + name)
+            .map(name -> run.isFact(name) || RunVars.mayBeInterface(name))
+            .orElse(true)) {
       // A task such as package_facts has added its own before the play's were gathered.
       if (ahead) {
         throw new UnknownValueException(notGathered(path, host));
@@ -426,7 +442,8 @@ public final class HostScope implements Scope {
     if (!path.startsWith(HOSTVARS)
         || (member.isPresent()
             && !OF_OTHER_HOSTS.contains(member.get())
-            && !run.isFact(member.get()))) {
+            && !run.isFact(member.get())
+            && !(RunVars.mayBeInterface(member.get()) && known.get(member.get()).isEmpty()))) {
       return known;
     }
     Optional<HostVars> other = run.knownHost(path.substring(HOSTVARS.length()));

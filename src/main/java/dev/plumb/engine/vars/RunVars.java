@@ -37,9 +37,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The variables of the whole run, and the magic variables. Any thread may call it. */
 public final class RunVars {
+  /** No setting of Ansible is one word with a number. */
+  private static final Pattern INTERFACE =
+      Pattern.compile("ansible_([a-z]+\\d+(_\\d+)?|wg_\\w+|zt[a-z0-9]+|wan|lan)");
 
   /** The failed task that a rescue sees, by Ansible's names. */
   public static final String FAILED_TASK = "ansible_failed_task";
@@ -382,6 +386,11 @@ public final class RunVars {
 
   boolean isFact(String name) {
     return name.startsWith("ansible_") && facts.test(name);
+  }
+
+  /** Returns whether it is worth gathering facts for a name that nothing else defines. */
+  static boolean mayBeInterface(String name) {
+    return name.startsWith("ansible_") && INTERFACE.matcher(name).matches();
   }
 
   /** Returns whether a task of the run sets a variable of this name. */

@@ -356,16 +356,7 @@ class SetupModuleTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "ansible_eth0",
-        "ansible_enp3s0",
-        "ansible_docker0",
-        "ansible_host0",
-        "ansible_tailscale0",
-        "ansible_vmbr0_20",
-        "ansible_wg_home"
-      })
+  @ValueSource(strings = {"ansible_eth0", "ansible_enp3s0", "ansible_docker0", "ansible_host0"})
   void recognizesInterfaceFacts(String name) {
     assertThat(SetupModule.isFact(name)).isTrue();
   }
