@@ -6,21 +6,31 @@ readonly most_sources=200 largest_source_list=65536
 
 # The entries in lower case, sorted: NAME or *.NAME, either with an optional :PORT. They have no other characters than these need.
 source_entries=()
+# A sentence for each line that is no entry.
+ignored_sources=''
 
 has_sources() {
   ((${#source_entries[@]}))
 }
 
+# Another tool may use a file of that name, so what is no entry only stays closed.
 read_sources() { # FILE, which need not exist
-  local entries
   [[ -e $1 || -L $1 ]] || return 0
-  [[ -f $1 ]] || fail "$exit_usage" "$1 is not a file. It must list one host name on each line."
-  (($(stat -L -c %s -- "$1") <= largest_source_list)) || fail "$exit_usage" "$1 is larger than 64 KiB. List only the hosts that twins download from."
-  # shellcheck disable=SC2094 # the name is only for messages
-  entries=$(parse_sources "$1" <"$1") || exit "$exit_usage"
-  [[ -z $entries ]] || mapfile -t source_entries <<<"$entries"
-  ((${#source_entries[@]} <= most_sources)) ||
-    fail "$exit_usage" "$1 has ${#source_entries[@]} entries, and the limit is $most_sources. One entry such as *.example.com covers all subdomains."
+  if [[ ! -f $1 ]]; then
+    ignored_sources="$1 is ignored, because it is not a file. It must list one host name on each line."
+  elif (($(stat -L -c %s -- "$1") > largest_source_list)); then
+    ignored_sources="$1 is ignored, because it is larger than 64 KiB. List only the hosts that twins download from."
+  else
+    # shellcheck disable=SC2094 # the name is only for messages
+    ignored_sources=$(parse_sources "$1" <"$1" 2>&1 >/dev/null)
+    # shellcheck disable=SC2094
+    mapfile -t source_entries < <(parse_sources "$1" <"$1" 2>/dev/null)
+  fi
+  if ((${#source_entries[@]} > most_sources)); then
+    ignored_sources="$1 is ignored, because it has ${#source_entries[@]} entries, and the limit is $most_sources. One entry such as *.example.com covers all subdomains."
+    source_entries=()
+  fi
+  [[ -z $ignored_sources ]] || complain "$ignored_sources"
 }
 
 # Prints the valid entries of standard input. Reports the other lines without their text, which may be any file's.
@@ -44,9 +54,8 @@ parse_sources() { # FILE, for messages
       if ($0 == "") next
       $0 = tolower($0); sub(/\.$/, ""); sub(/\.:/, ":")
       if ((text = problem($0)) == "") print
-      else if (++errors <= 10) print "lab: " ENVIRON["file"] ":" NR ": " text > "/dev/stderr"
-    }
-    END {exit errors > 0}' | LC_ALL=C sort -u
+      else if (++errors <= 10) print ENVIRON["file"] ":" NR " is ignored. " text > "/dev/stderr"
+    }' | LC_ALL=C sort -u
 }
 
 # Writes and prints the entries that the base's list lacks.

@@ -15,6 +15,8 @@
 #   widened    the sources that the working tree lists and the base does not
 #   blocked    the names that twins could not reach, with the port unless that is 80 or 443
 #   notes      sentences for the report
+#   unprepared  by the stage "prepare": a sentence for each of its faults
+#   ignored-sources  a sentence for each line of the list of sources that opens nothing
 
 readonly shared=$lab_dir/shared states=$lab_dir/states
 # The package lists of an older state may name versions that the mirror has dropped.
@@ -56,6 +58,7 @@ twins() { # --base REVISION (--release RELEASE | --image IMAGE) --vars FILE --so
   list_edits "$commit"
   run_stage choose ''
   [[ ! -f $vars ]] || cp "$vars" "$shared/vars.yml"
+  printf %s "$ignored_sources" >"$shared/ignored-sources"
   note_widened_sources "$sources" "$commit" "$revision"
   count_hosts
   choose_twin_link
@@ -149,6 +152,14 @@ run_stage() { # STAGE COMMIT
     "${twin_command[@]}" --twin-stage "$1" >&6 6>&- 9>&-
 }
 
+# Another tool may use a file of that name, so its faults only put the verdict in doubt.
+run_preparation() {
+  local status=0
+  run_stage prepare '' 6>/dev/null || status=$?
+  ((status != 130)) || exit 130
+  ((status == 0)) || echo "It could not be applied (status $status); the log of the test has the error." >"$shared/unprepared"
+}
+
 # A base that cannot be read leaves the twins as they are.
 run_base() { # STAGE COMMIT REVISION
   local status=0
@@ -166,7 +177,7 @@ make_state() { # STATE COMMIT REVISION
   local state=$1 host
   rm -rf "$state"
   make_twins
-  [[ -z $preparation ]] || run_stage prepare ''
+  [[ -z $preparation ]] || run_preparation
   run_base base-apply "$2" "$3"
   shut_twins_down
   for host in "${twin_hosts[@]}"; do
@@ -178,9 +189,9 @@ make_state() { # STATE COMMIT REVISION
     run_base base-test "$2" "$3"
   fi
   mkdir "$state/shared"
-  find "$shared" -maxdepth 1 -type f \( -name faults -o -name blocked -o -name settled -o -name notes -o -name generated.tar \) -exec cp -t "$state/shared" {} +
+  find "$shared" -maxdepth 1 -type f \( -name faults -o -name blocked -o -name settled -o -name notes -o -name unprepared -o -name generated.tar \) -exec cp -t "$state/shared" {} +
   # The next test tries such a base again.
-  [[ -e $shared/notes ]] || touch "$state/complete"
+  [[ -e $shared/notes || -s $shared/unprepared ]] || touch "$state/complete"
 }
 
 # The state is one more read-only layer of each host, so nothing of it is copied.

@@ -98,7 +98,7 @@ public final class MarkdownReport extends FileReport {
 
   @Override
   void write(RunRecord run, Event.RunEnded ended, OutputStream out) throws IOException {
-    Optional<TestSummary> test = subject().test();
+    Optional<TwinSummary> test = subject().test();
     StringBuilder page =
         new StringBuilder("# plumb " + run.started().mode() + ": ")
             .append(
@@ -137,7 +137,7 @@ public final class MarkdownReport extends FileReport {
 
   /** Shows the change and what it has done, and folds all that the base has too. */
   private void addTest(
-      TestSummary test,
+      TwinSummary test,
       RunRecord run,
       Event.RunEnded ended,
       StringBuilder page,

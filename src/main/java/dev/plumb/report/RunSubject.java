@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** What a run was made from, for the heading of a report. Each part is empty if it is not known. */
 public record RunSubject(
-    String playbook, String inventory, String commit, Optional<TestSummary> test) {
+    String playbook, String inventory, String commit, Optional<TwinSummary> test) {
   public RunSubject(String playbook, String inventory, String commit) {
     this(playbook, inventory, commit, Optional.empty());
   }

@@ -106,14 +106,32 @@ class TwinsLabTest {
     write("site.yml", SITE.replace("command: \"true\"", "command: ture"));
     assertThat(test(3)).contains("ture");
     write("site.yml", SITE.replace("/etc/later", "/etc/latest"));
-    assertThat(test(0)).contains("a part of the change may be untested");
+    assertThat(test(0)).endsWith("Test passed, but a part of the change may be untested.\n");
     assertThat(directory.resolve("test.md")).content().startsWith("# plumb test: not tested");
     write("site.yml", SITE + "    - coppy: {}\n");
     test(5);
-    assertThat(directory.resolve("test.md")).content().contains("coppy");
+    assertThat(directory.resolve("test.md")).content().startsWith("# plumb test").contains("coppy");
     assertThat(directory.resolve("made")).doesNotExist();
     assertThat(directory.resolve("generated")).doesNotExist();
     assertThat(directory.resolve("site.yml")).content().contains("coppy");
+  }
+
+  @Test
+  void continuesBesideFilesOfAnotherTool() throws IOException {
+    write("site.yml", "- {hosts: all, tasks: [ping: ]}");
+    write("inventory/hosts.yml", "web: {hosts: {web1: }}");
+    write("tests/sources.txt", "deb http://mirror.test/debian stable main\n");
+    write("tests/prepare.yml", "- {hosts: all, tasks: [{name: Own, command: /missing}]}");
+    commit();
+
+    test(0);
+    assertThat(directory.resolve("test.md"))
+        .content()
+        .startsWith("# plumb test: not tested")
+        .contains("tests/prepare.yml has not run whole", "/missing", "sources.txt:1 is ignored");
+
+    write("tests/prepare.yml", "no playbook");
+    assertThat(test(0)).contains("tests/prepare.yml has not run whole");
   }
 
   @Test

@@ -63,7 +63,7 @@ public final class LabScript {
                         "Lab script not found",
                         "The script lab/lab exists neither in the working directory nor next to"
                             + " plumb. The sources and the tar file of plumb contain it."));
-    return run(script, words, environment);
+    return run(script, words, Process::waitFor, environment);
   }
 
   /**
@@ -72,11 +72,33 @@ public final class LabScript {
   static int runOwn(List<String> words, ProcessEnvironment environment) {
     return environment
         .home()
-        .map(home -> run(home.resolve("lab/lab"), words, environment))
+        .map(home -> run(home.resolve("lab/lab"), words, LabScript::passingOnTerm, environment))
         .orElseGet(() -> run(words, environment));
   }
 
-  private static int run(Path script, List<String> words, ProcessEnvironment environment) {
+  private interface Waiting {
+    int of(Process script) throws InterruptedException;
+  }
+
+  /** A shell runs its trap only after its current command, so that must end too. */
+  private static int passingOnTerm(Process script) throws InterruptedException {
+    Signals term =
+        Signals.on(
+            List.of("TERM"),
+            () -> {
+              List<ProcessHandle> stages = script.descendants().toList();
+              script.destroy();
+              stages.forEach(ProcessHandle::destroy);
+            });
+    try {
+      return script.waitFor();
+    } finally {
+      term.restore();
+    }
+  }
+
+  private static int run(
+      Path script, List<String> words, Waiting waiting, ProcessEnvironment environment) {
     List<String> command = new ArrayList<>();
     command.add(environment.workingDirectory().resolve(script).toString());
     command.addAll(words);
@@ -84,7 +106,7 @@ public final class LabScript {
     // The script receives Ctrl-C as well; plumb waits until the script has handled it.
     Signals ctrlC = Signals.on(List.of("INT"), () -> {});
     try {
-      return new ProcessBuilder(command).inheritIO().start().waitFor();
+      return waiting.of(new ProcessBuilder(command).inheritIO().start());
     } catch (IOException e) {
       throw new BadInputException(
           "Lab script failed", "The lab script cannot be run: " + e.getMessage() + ".");

@@ -15,9 +15,9 @@ import dev.plumb.process.ExitStatus;
 import dev.plumb.process.InterruptHandler;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.playbook.Playbook;
-import dev.plumb.report.TestSummary.Verdict;
+import dev.plumb.report.TwinSummary.Verdict;
 import dev.plumb.tool.twin.BaseFaults;
-import dev.plumb.tool.twin.EditedFile;
+import dev.plumb.tool.twin.ChangedFile;
 import dev.plumb.tool.twin.TwinReport;
 import dev.plumb.tool.twin.TwinTrial;
 import dev.plumb.tool.twin.Twins;
@@ -67,11 +67,9 @@ record TwinStage(String name, TwinCommand command) {
             read(playbook, hosts, modules),
             read.apply(
                 ProjectSettings.health(environment())
-                    .filter(file -> !EditedFile.real(file).equals(EditedFile.real(playbook)))),
+                    .filter(file -> !ChangedFile.real(file).equals(ChangedFile.real(playbook)))),
             read.apply(command.files().find("verify")));
     boolean isBase = name.startsWith("base");
-    // A mistake in it must not cost the start of the twins.
-    List<Playbook> preparation = isBase ? List.of() : read.apply(command.files().find("prepare"));
     Twins twins =
         name.equals("choose")
             ? Twins.NONE
@@ -87,7 +85,7 @@ record TwinStage(String name, TwinCommand command) {
             environment());
     if (name.equals("choose")) {
       TwinRuns.Chosen chosen =
-          runs.choose(playbooks.main(), edited().stream().map(EditedFile::name).toList());
+          runs.choose(playbooks.main(), edited().stream().map(ChangedFile::name).toList());
       write("twins", chosen.twins());
       write("peers", chosen.peers());
       write("inventory-hosts", chosen.realHosts());
@@ -105,7 +103,11 @@ record TwinStage(String name, TwinCommand command) {
     try (InterruptHandler _ =
         InterruptHandler.listen(runs::interrupt, environment().err()::println)) {
       switch (name) {
-        case "prepare" -> trial.apply("preparation", preparation);
+        case "prepare" -> {
+          trial.apply("preparation", read.apply(command.files().find("prepare")));
+          report.faults().forEach(runs::say);
+          write("unprepared", report.faults());
+        }
         case "base-apply" -> trial.apply("apply", playbooks.main());
         case "base-test" -> {
           if (!trial.run(playbooks)) {
@@ -119,19 +121,17 @@ record TwinStage(String name, TwinCommand command) {
           trial.findings().nameHostsWithoutTwin(lines("peers"));
           unread(hosts).ifPresent(report::untested);
           lines("notes").forEach(report::untested);
+          report.unprepared(command.files().path("prepare").toString(), lines("unprepared"));
+          lines("ignored-sources").forEach(report::lack);
+          report.newSources(lines("widened"));
         }
       }
     }
     if (isBase) {
       write("faults", faults.lines());
+    }
+    if (!name.equals("change")) {
       return report.isInterrupted() ? ExitStatus.INTERRUPTED : ExitStatus.DONE;
-    }
-    if (name.equals("prepare") && report.isEmpty()) {
-      return ExitStatus.DONE;
-    }
-    report.newSources(lines("widened"));
-    if (name.equals("prepare")) {
-      report.unprepared(command.files().path("prepare").toString());
     }
     return conclude(
         runs.report(report, command.revision(), playbooks.main(), command.reporting(), began),
@@ -148,25 +148,28 @@ record TwinStage(String name, TwinCommand command) {
               case NOT_TESTED ->
                   "Not tested: no fault was found, but a part of the change may be untested.";
             });
-    if (status == ExitStatus.DONE && name.equals("prepare")) {
-      return ExitStatus.BAD_INPUT;
+    if (status != ExitStatus.DONE || verdict == Verdict.PASSED) {
+      return status;
     }
-    return status == ExitStatus.DONE
-            && verdict != Verdict.PASSED
-            && Flags.has(command.given(), TwinCommand.STRICT)
-        ? ExitStatus.TASK_FAILED
-        : status;
+    if (Flags.has(command.given(), TwinCommand.STRICT)) {
+      return ExitStatus.TASK_FAILED;
+    }
+    if (!environment().terminals().err()) {
+      // Scripts look for this line.
+      environment().err().println("Test passed, but a part of the change may be untested.");
+    }
+    return status;
   }
 
-  private static List<EditedFile> edited() {
+  private static List<ChangedFile> edited() {
     Path top = Path.of(text("top"));
     return Stream.of(text("edited").split("\0"))
         .filter(name -> !name.isEmpty())
         .map(
             name ->
-                new EditedFile(
+                new ChangedFile(
                     name,
-                    EditedFile.real(top.resolve(name)),
+                    ChangedFile.real(top.resolve(name)),
                     Optional.of(SHARED.resolve("former").resolve(name)).filter(Files::exists)))
         .toList();
   }

@@ -77,7 +77,12 @@ public final class AbortedRun {
                   String.join(", ", Flags.positionals(given)),
                   String.join(", ", HostOptions.inventory(given)),
                   new GitCheckout(List.of(), environment).commitForPeople()));
-          report.accept(new Event.RunStarted("", mode, InstantSource.system().instant()));
+          boolean isPage = file.format() == ReportFile.Format.MARKDOWN;
+          report.accept(
+              new Event.RunStarted(
+                  "",
+                  isPage && command.equals("test") ? command : mode,
+                  InstantSource.system().instant()));
           List<Diagnostic> errors =
               problems.stream().filter(each -> each.severity() == Severity.ERROR).toList();
           errors.forEach(
@@ -85,7 +90,7 @@ public final class AbortedRun {
                   report.accept(
                       new Event.TaskEnded(result(problem, environment.redaction()), false)));
           SortedMap<HostName, HostSummary> hosts = new TreeMap<>();
-          if (file.format() != ReportFile.Format.MARKDOWN) {
+          if (!isPage) {
             hosts.put(CONTROL_MACHINE, new HostSummary(0, 0, 0, 0, errors.size(), 0, false, 0));
           }
           report.accept(new Event.RunEnded(hosts, Duration.ZERO, false));

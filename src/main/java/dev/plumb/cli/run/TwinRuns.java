@@ -29,7 +29,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.report.RunSubject;
-import dev.plumb.tool.twin.EditedFile;
+import dev.plumb.tool.twin.ChangedFile;
 import dev.plumb.tool.twin.PeerGroups;
 import dev.plumb.tool.twin.TwinChoice;
 import dev.plumb.tool.twin.TwinReport;
@@ -187,7 +187,7 @@ public class TwinRuns implements TwinTrial.Runner {
   /** Returns the real paths of the inventory's sources. */
   public List<Path> inventoryPaths() {
     return Inventories.sourcesOrNone(hosts.inventory(), Inventories.DEFAULT, environment).stream()
-        .map(source -> EditedFile.real(Path.of(source)))
+        .map(source -> ChangedFile.real(Path.of(source)))
         .toList();
   }
 

@@ -13,7 +13,6 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -30,7 +29,7 @@ final class PlanKey {
 
   private final SecretKeySpec key;
 
-  private PlanKey(String text) {
+  PlanKey(String text) {
     this.key = new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
   }
 
@@ -59,11 +58,6 @@ final class PlanKey {
 
   static PlanKey findOrCreate(ProcessEnvironment environment) {
     return find(environment).orElseGet(() -> create(environment));
-  }
-
-  /** Returns a key for digests that never leave the process. */
-  static PlanKey temporary() {
-    return new PlanKey(UUID.randomUUID().toString());
   }
 
   private static PlanKey create(ProcessEnvironment environment) {

@@ -146,10 +146,12 @@ public final class BaseFaults {
   }
 
   private static List<String> digests(String text) {
-    return text.lines()
-        .map(line -> digest(VARYING.matcher(line.strip()).replaceAll("")))
-        .distinct()
-        .toList();
+    return text.lines().map(line -> digest(steady(line))).distinct().toList();
+  }
+
+  /** Returns a line without what differs from run to run. */
+  static String steady(String line) {
+    return VARYING.matcher(line.strip()).replaceAll("");
   }
 
   private static String text(Place task) {

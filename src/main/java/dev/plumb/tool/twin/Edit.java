@@ -11,7 +11,7 @@ import java.util.Set;
  * @param lines those of the file by which a task or a play is known; empty for a whole file
  * @param name that of a task, a variable or a host; what an include names
  */
-public record Edit(Kind kind, EditedFile file, Set<Integer> lines, String name) {
+public record Edit(Kind kind, ChangedFile file, Set<Integer> lines, String name) {
   public enum Kind {
     TASK,
     /** A task that a file on the host keeps from running, such as with {@code creates}. */

@@ -27,29 +27,32 @@ final class EditCoverage {
 
   private final Traces traces;
   private final List<Trace> all;
-  private final Gaps gaps;
+
   private final Map<HostName, List<ServiceStatus>> down;
   private final Set<String> hosts;
   private final Map<String, List<Trace>> byVariable = new HashMap<>();
   private final Map<Path, List<Trace>> byFile = new HashMap<>();
   private final Map<Path, List<Trace>> bySource = new HashMap<>();
+  private final Map<HostName, List<Trace>> followers = new HashMap<>();
   private final Map<Trace, Optional<String>> obstacles = new HashMap<>();
 
   /**
    * @param down the services that should run on each twin, and do not
    * @param hosts the names of the inventory's hosts
    */
-  EditCoverage(
-      Traces traces, Gaps gaps, Map<HostName, List<ServiceStatus>> down, Set<String> hosts) {
+  EditCoverage(Traces traces, Map<HostName, List<ServiceStatus>> down, Set<String> hosts) {
     this.traces = traces;
     this.all = traces.ended();
-    this.gaps = gaps;
+
     this.down = down;
     this.hosts = hosts;
     for (Trace trace : all) {
       index(bySource, Stream.of(trace.file), trace);
       index(byVariable, trace.variables.stream().map(Trace.Definition::name), trace);
       index(byFile, trace.files.stream(), trace);
+      if (trace.isHandler() || trace.obstacle.isPresent()) {
+        index(followers, Stream.of(trace.host), trace);
+      }
     }
   }
 
@@ -97,7 +100,10 @@ final class EditCoverage {
             user.obstacle.or(
                 () ->
                     user.hasSucceeded
-                        ? gaps.after(user, down.getOrDefault(user.host, List.of()))
+                        ? Gaps.after(
+                            user,
+                            followers.getOrDefault(user.host, List.of()),
+                            down.getOrDefault(user.host, List.of()))
                         : Optional.empty()));
   }
 
@@ -224,7 +230,7 @@ final class EditCoverage {
 
   /** A task in sync has not tried a command, or the branch of a template that was edited. */
   private static Optional<String> withoutEffect(Edit edit, List<Trace> users) {
-    if (users.stream().anyMatch(user -> user.hasChanged)) {
+    if (users.stream().anyMatch(Trace::hasNewEffect)) {
       return Optional.empty();
     }
     if (edit.kind() == Kind.GUARDED_TASK) {

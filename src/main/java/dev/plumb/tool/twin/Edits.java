@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * @param isCopied whether a task has used a file as a whole, such as a template
  * @param isNamed whether a run has read a file, or one of its playbooks names it
  */
-record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFile> isNamed) {
+record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<ChangedFile> isNamed) {
   private static final Pattern OF_TESTS =
       Pattern.compile("(^|/)(tests|molecule|\\.github|\\.gitlab)/");
   private static final Pattern OF_FILES =
@@ -58,7 +58,7 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFil
         public void registerSecret(Secret secret) {}
       };
 
-  List<Edit> of(EditedFile file) {
+  List<Edit> of(ChangedFile file) {
     if (!Files.exists(file.path())) {
       return has(OF_FILES, file)
               && !has(OF_ROLE, file)
@@ -105,11 +105,11 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFil
         .orElseGet(() -> whole(Kind.FILE, file));
   }
 
-  private static boolean has(Pattern part, EditedFile file) {
+  private static boolean has(Pattern part, ChangedFile file) {
     return part.matcher(file.name()).find();
   }
 
-  private static List<Edit> whole(Kind kind, EditedFile file) {
+  private static List<Edit> whole(Kind kind, ChangedFile file) {
     return List.of(new Edit(kind, file, Set.of(), file.name()));
   }
 
@@ -122,7 +122,7 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<EditedFil
   }
 
   /** An inventory has several formats. In each, a value and a host begin on their own line. */
-  private static List<Edit> lines(EditedFile file) {
+  private static List<Edit> lines(ChangedFile file) {
     Map<String, Integer> unmatched = new HashMap<>();
     file.former()
         .flatMap(Edits::text)

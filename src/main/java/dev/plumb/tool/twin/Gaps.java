@@ -83,12 +83,13 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
                         .isPresent()));
   }
 
-  /** Returns why the work of a task that has succeeded may still have had no effect. */
-  Optional<String> after(Trace done, List<ServiceStatus> down) {
-    List<Trace> handlers =
-        traces.ended().stream()
-            .filter(each -> each.host.equals(done.host) && done.notifies(each))
-            .toList();
+  /**
+   * Returns why the work of a task that has succeeded may still have had no effect.
+   *
+   * @param others the handlers of its host, and the tasks that could not do their work there
+   */
+  static Optional<String> after(Trace done, List<Trace> others, List<ServiceStatus> down) {
+    List<Trace> handlers = others.stream().filter(done::notifies).toList();
     Set<String> words =
         Stream.concat(Stream.of(done), handlers.stream())
             .flatMap(each -> words(each).stream())
@@ -100,8 +101,12 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
         .or(() -> handlers.stream().flatMap(each -> each.obstacle.stream()).findFirst())
         .or(
             () ->
-                obstructed(done.host)
-                    .filter(each -> each.order > done.order && needs(each, done, words))
+                others.stream()
+                    .filter(
+                        each ->
+                            each.obstacle.isPresent()
+                                && each.order > done.order
+                                && needs(each, done, words))
                     .flatMap(each -> each.obstacle.stream())
                     .findFirst());
   }

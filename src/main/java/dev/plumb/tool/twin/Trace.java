@@ -15,11 +15,15 @@ import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What one task has used and done on one host. {@link Traces} guards it. */
 final class Trace {
@@ -73,6 +77,9 @@ final class Trace {
   /** Sentences on why it could not do its work on the twin, and on the remedy. */
   Optional<String> obstacle = Optional.empty();
 
+  /** For each item, the changed lines of each of its runs, without times. */
+  private final Map<Optional<String>, List<Set<String>>> changedLines = new HashMap<>();
+
   Trace(HostName host, Place place, Path file) {
     this.host = host;
     this.place = place;
@@ -108,7 +115,10 @@ final class Trace {
 
   void add(TaskResult result) {
     name = result.task();
-    hasChanged |= result.status() == Status.CHANGED;
+    if (result.status() == Status.CHANGED) {
+      hasChanged = true;
+      changedLines.computeIfAbsent(result.item(), _ -> new ArrayList<>()).add(changedLines(result));
+    }
     hasSucceeded |=
         !hasHiddenFailure && (result.status() == Status.CHANGED || result.status() == Status.OK);
     if (result.status() == Status.SKIPPED) {
@@ -117,6 +127,28 @@ final class Trace {
       omission = Optional.of("it fails, which the playbook accepts");
     }
     hasHiddenFailure = false;
+  }
+
+  private static Set<String> changedLines(TaskResult result) {
+    return result.differences().stream()
+        .flatMap(
+            change ->
+                change.diff().isEmpty()
+                    ? Stream.of(change.property())
+                    : change.diff().stream().filter(line -> !line.startsWith(" ")))
+        .map(BaseFaults::steady)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns whether it has changed more than it does in each run, as with a time in a file. */
+  boolean hasNewEffect() {
+    return changedLines.values().stream().anyMatch(runs -> !isRoutine(runs));
+  }
+
+  private static boolean isRoutine(List<Set<String>> runs) {
+    return runs.size() > 1
+        && runs.getFirst().stream().anyMatch(line -> line.startsWith("@@"))
+        && runs.getLast().containsAll(runs.getFirst());
   }
 
   String label() {

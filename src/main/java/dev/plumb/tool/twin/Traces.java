@@ -42,7 +42,7 @@ final class Traces implements InputUses, CallObserver {
 
   synchronized Path real(String name) {
     try {
-      return realPaths.computeIfAbsent(name, _ -> EditedFile.real(Path.of(name)));
+      return realPaths.computeIfAbsent(name, _ -> ChangedFile.real(Path.of(name)));
     } catch (InvalidPathException _) {
       return Path.of("");
     }

@@ -67,7 +67,7 @@ public final class TwinFindings {
    * @param inventory the real paths of its sources
    */
   public void examineChange(
-      List<EditedFile> files, List<Path> inventory, List<Playbook> playbooks) {
+      List<ChangedFile> files, List<Path> inventory, List<Playbook> playbooks) {
     Map<HostName, List<ServiceStatus>> down = new HashMap<>();
     for (HostName twin :
         trial.report().isOver() || files.isEmpty() ? List.<HostName>of() : trial.twins().names()) {
@@ -88,7 +88,6 @@ public final class TwinFindings {
     EditCoverage coverage =
         new EditCoverage(
             trial.applied(),
-            trial.gaps(trial.applied()),
             down,
             trial.runner().inventory().hosts().stream()
                 .map(HostName::value)

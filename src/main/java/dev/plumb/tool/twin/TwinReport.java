@@ -12,8 +12,8 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.engine.task.RootCauses;
 import dev.plumb.report.MarkdownReport;
-import dev.plumb.report.TestSummary;
-import dev.plumb.report.TestSummary.Verdict;
+import dev.plumb.report.TwinSummary;
+import dev.plumb.report.TwinSummary.Verdict;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a change has done and broken on the twins, as the events of one run. */
@@ -117,19 +118,36 @@ public final class TwinReport {
             .formatted(base, twin));
   }
 
-  /** Returns whether nothing has failed, and nothing was left out. */
-  public boolean isEmpty() {
-    return !isOver() && warnings.isEmpty();
+  /** Returns a line for each task that has failed or was left out. */
+  public List<String> faults() {
+    return Stream.concat(
+            rows.stream()
+                .flatMap(
+                    row ->
+                        row.problem().stream()
+                            .map(
+                                problem ->
+                                    "\"%s\" on %s fails. %s: %s"
+                                        .formatted(
+                                            row.label(),
+                                            row.host(),
+                                            problem.summary(),
+                                            problem.detail()))),
+            warnings.stream().map(Diagnostic::detail))
+        .map(text -> text.lines().map(String::strip).collect(Collectors.joining(" ")))
+        .toList();
   }
 
-  /** Adds that the playbook which prepares the twins has not run whole. */
-  public void unprepared(String file) {
-    untestedChange(
-        "%s has not run whole, so the test has not begun. Each of its tasks must run on a twin, and succeed."
-            .formatted(file));
+  /** Adds the {@link #faults} of the playbook that prepares the twins, if it had any. */
+  public void unprepared(String file, List<String> faults) {
+    if (!faults.isEmpty()) {
+      untestedChange(
+          "%s has not run whole. Each of its tasks must run on a twin, and succeed.\n%s"
+              .formatted(file, String.join("\n", faults)));
+    }
   }
 
-  public TestSummary summary() {
+  public TwinSummary summary() {
     boolean hasFailed =
         isInterrupted
             || rows.stream()
@@ -140,7 +158,7 @@ public final class TwinReport {
     if (edits.size() > MAX_EDITS) {
       shown.add((edits.size() - MAX_EDITS) + " more");
     }
-    return new TestSummary(
+    return new TwinSummary(
         hasFailed ? Verdict.FAILED : hasDoubt ? Verdict.NOT_TESTED : Verdict.PASSED,
         newSources,
         shown,

@@ -31,10 +31,10 @@ final class YamlEdits {
    */
   private record Part(Edit edit, List<Object> data) {}
 
-  private final EditedFile file;
+  private final ChangedFile file;
   private final List<Part> parts = new ArrayList<>();
 
-  private YamlEdits(EditedFile file, Value document) {
+  private YamlEdits(ChangedFile file, Value document) {
     this.file = file;
     if (document instanceof Value.Entries variables) {
       addVariables(variables);
@@ -43,7 +43,7 @@ final class YamlEdits {
     }
   }
 
-  static List<Edit> between(EditedFile file, Value before, Value after) {
+  static List<Edit> between(ChangedFile file, Value before, Value after) {
     List<Part> former = new YamlEdits(file, before).parts;
     List<Part> present = new YamlEdits(file, after).parts;
     Map<List<Object>, Integer> unmatched = new HashMap<>();

@@ -15,7 +15,7 @@ import dev.plumb.process.TestEnvironments;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.remote.Target;
 import dev.plumb.tool.twin.BaseFaults;
-import dev.plumb.tool.twin.EditedFile;
+import dev.plumb.tool.twin.ChangedFile;
 import dev.plumb.tool.twin.TwinReport;
 import dev.plumb.tool.twin.TwinTrial;
 import dev.plumb.tool.twin.Twins;
@@ -47,7 +47,7 @@ class TwinVerdictsTest {
 
   @TempDir Path top;
   private final BaseFaults faults = new BaseFaults(List.of());
-  private final List<EditedFile> edited = new ArrayList<>();
+  private final List<ChangedFile> edited = new ArrayList<>();
   private Set<String> blocked = Set.of();
   private boolean hasBase;
 
@@ -68,7 +68,7 @@ class TwinVerdictsTest {
         former = Optional.of(Files.copy(file, top.resolve("former" + edited.size())));
       }
       edited.add(
-          new EditedFile(name, EditedFile.real(top).resolve("project").resolve(name), former));
+          new ChangedFile(name, ChangedFile.real(top).resolve("project").resolve(name), former));
     }
     Files.createDirectories(file.getParent());
     Files.writeString(file, text.replace("OUT", top.resolve("out").toString()));
@@ -259,6 +259,19 @@ class TwinVerdictsTest {
 
     write("site.yml", PLAY + GREETING + start.replace("cert.pem", "{{ wrokers }}"));
     assertThat(test()).startsWith("# plumb test: failed\n").contains("wrokers");
+  }
+
+  @Test
+  void doubtsAnUntakenBranchOfATemplateThatChangesOnEveryRun() throws IOException {
+    String time = "# {{ lookup('file', '/proc/uptime') }}\n";
+    write("templates/motd.j2", time + "port=1\n");
+    commit();
+
+    write("templates/motd.j2", time + "port=1\n{% if 'db' in group_names %}x{% endif %}");
+    assertThat(test()).contains("The file templates/motd.j2 is not tested.");
+
+    write("templates/motd.j2", time + "port=2\n");
+    assertThat(test()).startsWith("# plumb test: passed");
   }
 
   @Test

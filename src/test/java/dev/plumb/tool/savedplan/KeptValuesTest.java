@@ -129,11 +129,11 @@ class KeptValuesTest {
 
   @Test
   void derivesOtherValuesFromAnotherKey() {
-    PlanKey key = PlanKey.temporary();
+    PlanKey key = new PlanKey("one");
     Value.Entries stored = PlanValues.fresh(key).stored();
     assertThat(PlanValues.read(stored, key).random("x").nextLong())
         .isEqualTo(PlanValues.read(stored, key).random("x").nextLong())
-        .isNotEqualTo(PlanValues.read(stored, PlanKey.temporary()).random("x").nextLong());
+        .isNotEqualTo(PlanValues.read(stored, new PlanKey("other")).random("x").nextLong());
   }
 
   @ParameterizedTest

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param lacks sentences on what the twins need for a better test
  * @param routine the tasks that change a host with the base too
  */
-public record TestSummary(
+public record TwinSummary(
     Verdict verdict,
     List<String> newSources,
     List<String> edits,

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param path its {@link #real} path
  * @param former a copy of it as the base has it; empty if it is new
  */
-public record EditedFile(String name, Path path, Optional<Path> former) {
+public record ChangedFile(String name, Path path, Optional<Path> former) {
   /** Returns the one path by which a file is known, however a task has named it. */
   public static Path real(Path path) {
     try {
