@@ -1,5 +1,6 @@
 package dev.plumb.tool.twin;
 
+import java.util.LinkedHashSet;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Outage;
@@ -24,6 +25,9 @@ final class Blame {
 
   /** The hosts on which a new task could not run, so that any later one may lack its work. */
   private final Set<HostName> inDoubt = ConcurrentHashMap.newKeySet();
+
+  /** The tasks that change in each run with the base too, as a reset of all rules does. */
+  private final Set<Trace> routine = new LinkedHashSet<>();
 
   Blame(TwinTrial.Base base, List<String> ignored, TwinReport report) {
     this.base = base;
@@ -110,11 +114,17 @@ final class Blame {
   }
 
   /** Reports a task that has changed a twin again. */
-  void judgeRepetition(TaskResult failure) {
+  void judgeRepetition(TaskResult failure, Trace trace) {
+    Optional<Trace> cause = routine.stream().filter(each -> each.disturbs(trace)).findFirst();
     if (base.isTested()) {
       base.faults().addRepetition(failure);
     } else if (base.faults().repeats(failure)) {
+      routine.add(trace);
       report.routine(failure, "changes on every run, as on %s.".formatted(base.name()));
+    } else if (cause.isPresent()) {
+      report.untested(
+          failure,
+          "changes on every run, after \"%s\", which does so on %s too.".formatted(cause.get().name, base.name()));
     } else if (isIgnored(failure)) {
       report.routine(failure, "changes on every run, and --ignore names it.");
     } else if (inDoubt.contains(failure.host())) {

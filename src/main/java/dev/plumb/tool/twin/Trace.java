@@ -1,5 +1,7 @@
 package dev.plumb.tool.twin;
 
+import java.util.Collections;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
@@ -51,6 +53,9 @@ final class Trace {
   /** The services and packages that it keeps. */
   final Set<String> provided = new HashSet<>();
 
+  /** The resources that it changes or may change. */
+  private final Set<Resource> resources = new HashSet<>();
+
   /** The hosts of the URLs in its arguments. */
   final Set<String> sources = new HashSet<>();
 
@@ -101,6 +106,9 @@ final class Trace {
     for (var use : footprint.resources()) {
       String name = ServiceStatus.stem(use.resource().name());
       words.add(name);
+      if (use.access() != ResourceUse.Access.NEEDS) {
+        resources.add(use.resource());
+      }
       if (use.manages()
           && Set.of(Resource.PACKAGE, Resource.RUNNING_SERVICE).contains(use.resource().kind())) {
         provided.add(name);
@@ -149,6 +157,14 @@ final class Trace {
     return runs.size() > 1
         && runs.getFirst().stream().anyMatch(line -> line.startsWith("@@"))
         && runs.getLast().containsAll(runs.getFirst());
+  }
+
+  /** Returns whether it changes something that another task keeps. */
+  boolean disturbs(Trace other) {
+    return host.equals(other.host)
+        && (!Collections.disjoint(paths, other.paths)
+            || other.resources.stream()
+                .anyMatch(each -> resources.contains(each) || resources.contains(Resource.all(each.kind()))));
   }
 
   String label() {

@@ -157,7 +157,7 @@ public final class TwinTrial {
     again.results().stream()
         .filter(TwinTrial::changesHost)
         .map(TwinTrial::repeated)
-        .forEach(trial.blame()::judgeRepetition);
+        .forEach(row -> trial.blame().judgeRepetition(row, trial.applied().of(row.host(), row.place())));
     return continuesAfter(again);
   }
 

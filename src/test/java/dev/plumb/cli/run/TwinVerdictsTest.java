@@ -275,7 +275,21 @@ class TwinVerdictsTest {
   }
 
   @Test
-  void doubtsWhatOnlyLooksTried() throws IOException {
+  void blamesNoTaskForWhatTheBaseResetsInEachRun() throws IOException {
+    String rule = "    - {name: Allow, lineinfile: {path: OUT/rules, line: ssh}}\n";
+    String reset = "    - {name: Reset, copy: {dest: OUT/rules, content: ''}}\n";
+    write("site.yml", PLAY + reset + rule);
+    commit();
+
+    String edited = PLAY + reset + rule.replace("Allow", "Permit").replace("ssh", "http");
+    write("site.yml", edited);
+    assertThat(test()).startsWith("# plumb test: passed").contains("after \"Reset\"");
+
+    write("site.yml", edited + "    - {name: Own, command: date}\n");
+    assertThat(test()).startsWith("# plumb test: failed");
+  }
+
+  @Test void doubtsWhatOnlyLooksTried() throws IOException {
     String tasks =
         """
             - {name: Homes, file: {path: 'OUT/{{ item.name }}', state: directory}, loop: '{{ homes }}', when: item.wanted}
