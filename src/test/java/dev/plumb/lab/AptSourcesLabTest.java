@@ -120,7 +120,16 @@ class AptSourcesLabTest {
   }
 
   @Test
-  void namesANewFileAsAnsibleDoesUnlessAnotherRepositoryHasIt() {
+  void warnsOfAFileOfAnotherNameThatBreaksApt() {
+    String task = TASK.formatted(URL, "signed_by: '" + URL + "/key'");
+    output(HOST, "echo 'deb [signed-by=%s] %s ./' >%sturns-old.list".formatted(KEY, URL, SOURCES));
+
+    assertThat(LabHosts.apply(folder, HOST, task).endedWith(0).out())
+        .contains("Repository has two keys", "turns-old.list");
+    LabHosts.on(HOST, READS).endedWith(100);
+  }
+
+  @Test void namesANewFileAsAnsibleDoesUnlessAnotherRepositoryHasIt() {
     String task = TASK.formatted(URL, "enabled: false");
     String both = task + "\n" + task.replace("22.x", "2.2x");
 

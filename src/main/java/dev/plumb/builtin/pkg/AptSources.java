@@ -26,12 +26,28 @@ final class AptSources {
       done
       """;
 
+  private static final String READABLE =
+      """
+      # all apt sources
+      for f in /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources; do
+        [ -f "$f" ] && [ -r "$f" ] || continue
+        printf '%s\\0' "$f"
+        cat -- "$f"
+        printf '\\0'
+      done
+      """;
+
   private AptSources() {}
 
   static Probe<Map<RemotePath, String>> probe(Stream<RemotePath> others) {
     return Probe.of(
         Command.shell(QUERY, others.map(RemotePath::value).toArray(String[]::new)),
         AptSources::parse);
+  }
+
+  /** Reads the files of both formats that it can, because they only lead to a warning. */
+  static Probe<Map<RemotePath, String>> readable() {
+    return Probe.of(Command.shell(READABLE), AptSources::parse);
   }
 
   static Reading<Map<RemotePath, String>> parse(Exec.Exited answer) {

@@ -219,10 +219,11 @@ public final class Deb822RepositoryModule
       String key,
       boolean keyExists,
       KeyAtSource download,
-      Optional<Layout> layout) {
+      Optional<Layout> layout,
+      @Canonical.Added @Canonical.Omitted List<Diagnostic> conflicts) {
 
     State(String sources, String key, boolean keyExists) {
-      this(sources, key, keyExists, KeyAtSource.SAME, Optional.empty());
+      this(sources, key, keyExists, KeyAtSource.SAME, Optional.empty(), List.of());
     }
 
     Layout layout(Spec spec) {
@@ -236,7 +237,7 @@ public final class Deb822RepositoryModule
           newKey,
           hasKey,
           KeyAtSource.SAME,
-          layout.map(at -> new Layout(at.sources(), at.keyring(), at.isKeyInline(), Map.of())));
+          layout.map(at -> new Layout(at.sources(), at.keyring(), at.isKeyInline(), Map.of())), conflicts);
     }
   }
 
@@ -342,7 +343,8 @@ public final class Deb822RepositoryModule
                 KEY_QUERY.command(
                     Stream.concat(spec.signedBy().stream(), keyrings).toArray(String[]::new)))
             : Probe.constant(""),
-        (found, downloads) -> state(spec, found, downloads));
+        spec.state() == Presence.PRESENT ? AptSources.readable() : Probe.constant(Map.<RemotePath, String>of()),
+(found, downloads, files) -> state(spec, found, downloads, files));
   }
 
   private static Probe<Found> probe(Spec spec, Deb822Files files) {
@@ -357,7 +359,7 @@ public final class Deb822RepositoryModule
             new Found(files, sources, key, hasArmored, hasBinary));
   }
 
-  private static State state(Spec spec, List<Found> all, String downloads) {
+  private static State state(Spec spec, List<Found> all, String downloads, Map<RemotePath, String> files) {
     List<Found> named =
         all.stream().filter(each -> each.name().equals(spec.name().strip())).toList();
     Found own = named.isEmpty() ? unnamed(spec, all) : named.getFirst();
@@ -380,12 +382,15 @@ public final class Deb822RepositoryModule
             own.files().keyring(isArmored),
             spec.hasKeyText() && own.sources().contains("-----BEGIN PGP"),
             duplicates);
+    Map<RemotePath, String> others = new TreeMap<>(files);
+    others.keySet().removeAll(duplicates.keySet());
     return new State(
         own.sources(),
         own.key(),
         isArmored ? own.hasArmored() : own.hasBinary(),
         KeyAtSource.parse(downloads, layout.keyring()),
-        Optional.of(layout).filter(found -> !found.equals(Layout.of(spec, spec.files()))));
+        Optional.of(layout).filter(found -> !found.equals(Layout.of(spec, spec.files()))),
+AptKeyConflicts.of(layout.sources(), spec.text(layout), others));
   }
 
   /**
@@ -413,7 +418,7 @@ public final class Deb822RepositoryModule
                 "Key not compared with its source",
                 Place.NONE,
                 "The host got no key from the URL in \"signed_by\", so it keeps the one that it has. Check the URL."))
-        : List.of();
+        : found.conflicts();
   }
 
   @Override
