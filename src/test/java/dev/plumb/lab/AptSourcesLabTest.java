@@ -129,7 +129,8 @@ class AptSourcesLabTest {
     LabHosts.on(HOST, READS).endedWith(100);
   }
 
-  @Test void namesANewFileAsAnsibleDoesUnlessAnotherRepositoryHasIt() {
+  @Test
+  void namesANewFileAsAnsibleDoesUnlessAnotherRepositoryHasIt() {
     String task = TASK.formatted(URL, "enabled: false");
     String both = task + "\n" + task.replace("22.x", "2.2x");
 

@@ -237,7 +237,8 @@ public final class Deb822RepositoryModule
           newKey,
           hasKey,
           KeyAtSource.SAME,
-          layout.map(at -> new Layout(at.sources(), at.keyring(), at.isKeyInline(), Map.of())), conflicts);
+          layout.map(at -> new Layout(at.sources(), at.keyring(), at.isKeyInline(), Map.of())),
+          conflicts);
     }
   }
 
@@ -343,8 +344,10 @@ public final class Deb822RepositoryModule
                 KEY_QUERY.command(
                     Stream.concat(spec.signedBy().stream(), keyrings).toArray(String[]::new)))
             : Probe.constant(""),
-        spec.state() == Presence.PRESENT ? AptSources.readable() : Probe.constant(Map.<RemotePath, String>of()),
-(found, downloads, files) -> state(spec, found, downloads, files));
+        spec.state() == Presence.PRESENT
+            ? AptSources.readable()
+            : Probe.constant(Map.<RemotePath, String>of()),
+        (found, downloads, files) -> state(spec, found, downloads, files));
   }
 
   private static Probe<Found> probe(Spec spec, Deb822Files files) {
@@ -359,7 +362,8 @@ public final class Deb822RepositoryModule
             new Found(files, sources, key, hasArmored, hasBinary));
   }
 
-  private static State state(Spec spec, List<Found> all, String downloads, Map<RemotePath, String> files) {
+  private static State state(
+      Spec spec, List<Found> all, String downloads, Map<RemotePath, String> files) {
     List<Found> named =
         all.stream().filter(each -> each.name().equals(spec.name().strip())).toList();
     Found own = named.isEmpty() ? unnamed(spec, all) : named.getFirst();
@@ -390,7 +394,7 @@ public final class Deb822RepositoryModule
         isArmored ? own.hasArmored() : own.hasBinary(),
         KeyAtSource.parse(downloads, layout.keyring()),
         Optional.of(layout).filter(found -> !found.equals(Layout.of(spec, spec.files()))),
-AptKeyConflicts.of(layout.sources(), spec.text(layout), others));
+        AptKeyConflicts.of(layout.sources(), spec.text(layout), others));
   }
 
   /**

@@ -55,8 +55,8 @@ final class Failures {
       return lines;
     }
     lines.add("");
-lines.add("The failures from above:");
-for (EqualResults.Group group : left.subList(0, Math.min(MAX_REPEATED, left.size()))) {
+    lines.add("The failures from above:");
+    for (EqualResults.Group group : left.subList(0, Math.min(MAX_REPEATED, left.size()))) {
       Diagnostic problem = group.problem().orElseThrow();
       lines.add(headline.apply(group));
       lines.add("    " + problem.summary() + ": " + problem.place());

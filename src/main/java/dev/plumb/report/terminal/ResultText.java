@@ -56,7 +56,10 @@ final class ResultText {
 
   /** The host has answered, although the task counts as unreachable. */
   private static boolean isDenied(TaskResult result) {
-    return result.problem().filter(each -> each.summary().equals("Privilege escalation failed")).isPresent();
+    return result
+        .problem()
+        .filter(each -> each.summary().equals("Privilege escalation failed"))
+        .isPresent();
   }
 
   /** Returns whether nothing ever had a value, and no diff was requested. */
