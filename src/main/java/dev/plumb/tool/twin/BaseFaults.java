@@ -33,7 +33,7 @@ public final class BaseFaults {
   enum Kind {
     /** Has the task's text, its name, and the lines of its error. */
     FAILURE,
-    /** Has the task's text and its name. */
+    /** Has the task's text, its name, and what it changes. */
     REPETITION,
     /** Has the title of a service that is down. */
     SERVICE,
@@ -94,13 +94,19 @@ public final class BaseFaults {
     add(Kind.LOG, host, digests(text));
   }
 
-  void addRepetition(TaskResult change) {
-    add(Kind.REPETITION, change.host(), identity(change));
+  void addRepetition(TaskResult change, Trace trace) {
+    add(
+        Kind.REPETITION,
+        change.host(),
+        Stream.concat(identity(change).stream(), Stream.of(digest(trace.subject()))).toList());
   }
 
-  boolean repeats(TaskResult change) {
+  /** A task that is both renamed and edited still changes the same thing. */
+  boolean repeats(TaskResult change, Trace trace) {
     List<String> task = identity(change);
-    return of(Kind.REPETITION, change.host()).stream().anyMatch(each -> isSameTask(each, task));
+    String subject = digest(trace.subject());
+    return of(Kind.REPETITION, change.host()).stream()
+        .anyMatch(each -> isSameTask(each, task) || each.getLast().equals(subject));
   }
 
   /**

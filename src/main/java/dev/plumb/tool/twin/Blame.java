@@ -1,6 +1,5 @@
 package dev.plumb.tool.twin;
 
-import java.util.LinkedHashSet;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Outage;
@@ -9,6 +8,7 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.tool.twin.BaseFaults.Kind;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Wildcards;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -117,14 +117,15 @@ final class Blame {
   void judgeRepetition(TaskResult failure, Trace trace) {
     Optional<Trace> cause = routine.stream().filter(each -> each.disturbs(trace)).findFirst();
     if (base.isTested()) {
-      base.faults().addRepetition(failure);
-    } else if (base.faults().repeats(failure)) {
+      base.faults().addRepetition(failure, trace);
+    } else if (base.faults().repeats(failure, trace)) {
       routine.add(trace);
       report.routine(failure, "changes on every run, as on %s.".formatted(base.name()));
     } else if (cause.isPresent()) {
       report.untested(
           failure,
-          "changes on every run, after \"%s\", which does so on %s too.".formatted(cause.get().name, base.name()));
+          "changes on every run, after \"%s\", which does so on %s too."
+              .formatted(cause.get().name, base.name()));
     } else if (isIgnored(failure)) {
       report.routine(failure, "changes on every run, and --ignore names it.");
     } else if (inDoubt.contains(failure.host())) {

@@ -5,6 +5,7 @@ import dev.plumb.module.outage.ServiceStatus;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.tool.twin.Edit.Kind;
 import dev.plumb.value.HostName;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +74,10 @@ final class EditCoverage {
   /** Returns whether an edit has nothing that could be tested. */
   boolean isIdle(Edit edit) {
     return switch (edit.kind()) {
-      case REMOVED_VARIABLE -> !byVariable.containsKey(edit.name());
+      // The hosts of a file that no twin reads may run other tasks.
+      case REMOVED_VARIABLE ->
+          !byVariable.containsKey(edit.name())
+              && (isRead(edit.path()) || !Files.exists(edit.path()));
       case INVENTORY_LINE ->
           edit.name().matches("\\S+") && !edit.name().contains("=") && host(edit).isEmpty();
       default -> false;
@@ -288,8 +292,8 @@ final class EditCoverage {
       case OTHER_INVENTORY -> "The test has read another inventory. Name this one with -i.";
       case REMOVED_FILE ->
           "A task still names it, and has not run. Remove the task too, or keep the file.";
-      case REMOVED_VARIABLE, INVENTORY_LINE, FILE, REQUIREMENTS ->
-          "No task that has run uses it. " + CONDITION;
+      case REMOVED_VARIABLE -> "No task that has run uses its file. " + OTHER_HOSTS;
+      case INVENTORY_LINE, FILE, REQUIREMENTS -> "No task that has run uses it. " + CONDITION;
     };
   }
 }

@@ -1,7 +1,5 @@
 package dev.plumb.tool.twin;
 
-import java.util.Collections;
-import dev.plumb.module.ResourceUse;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
@@ -11,18 +9,22 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.outage.ServiceStatus;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +57,9 @@ final class Trace {
 
   /** The resources that it changes or may change. */
   private final Set<Resource> resources = new HashSet<>();
+
+  /** The digests of the arguments of its calls. */
+  private final Set<String> calls = new TreeSet<>();
 
   /** The hosts of the URLs in its arguments. */
   final Set<String> sources = new HashSet<>();
@@ -115,6 +120,7 @@ final class Trace {
       }
     }
     String text = Canonical.text(call.spec());
+    calls.add(Bytes.utf8(text).sha256().hex());
     ADDRESS.matcher(text).results().forEach(url -> sources.add(url.group(1)));
     if (result.problem().isPresent() || result.hasCause(ResultCause.Kind.LEFT_OUT)) {
       arguments.add(text);
@@ -159,12 +165,21 @@ final class Trace {
         && runs.getLast().containsAll(runs.getFirst());
   }
 
+  /** Returns its module and what that changes, or its arguments if it declares nothing. */
+  String subject() {
+    List<String> things =
+        Stream.concat(paths.stream(), resources.stream().map(Resource::toString)).sorted().toList();
+    return task.map(Task::module).orElse(name) + (things.isEmpty() ? calls : things);
+  }
+
   /** Returns whether it changes something that another task keeps. */
   boolean disturbs(Trace other) {
     return host.equals(other.host)
         && (!Collections.disjoint(paths, other.paths)
             || other.resources.stream()
-                .anyMatch(each -> resources.contains(each) || resources.contains(Resource.all(each.kind()))));
+                .anyMatch(
+                    each ->
+                        resources.contains(each) || resources.contains(Resource.all(each.kind()))));
   }
 
   String label() {

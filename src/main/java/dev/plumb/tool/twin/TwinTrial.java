@@ -149,7 +149,7 @@ public final class TwinTrial {
     }
     return done.results().stream()
         .filter(TwinTrial::changesHost)
-        .anyMatch(row -> !base.faults().repeats(row));
+        .anyMatch(row -> !base.faults().repeats(row, trial.applied().of(row.host(), row.place())));
   }
 
   private boolean staysInSync(List<Playbook> playbooks) {
@@ -157,7 +157,8 @@ public final class TwinTrial {
     again.results().stream()
         .filter(TwinTrial::changesHost)
         .map(TwinTrial::repeated)
-        .forEach(row -> trial.blame().judgeRepetition(row, trial.applied().of(row.host(), row.place())));
+        .forEach(
+            row -> trial.blame().judgeRepetition(row, trial.applied().of(row.host(), row.place())));
     return continuesAfter(again);
   }
 

@@ -281,7 +281,8 @@ class TwinVerdictsTest {
     write("site.yml", PLAY + reset + rule);
     commit();
 
-    String edited = PLAY + reset + rule.replace("Allow", "Permit").replace("ssh", "http");
+    String edited =
+        PLAY + reset + rule + "    - {name: Web, blockinfile: {path: OUT/rules, block: http}}\n";
     write("site.yml", edited);
     assertThat(test()).startsWith("# plumb test: passed").contains("after \"Reset\"");
 
@@ -289,7 +290,33 @@ class TwinVerdictsTest {
     assertThat(test()).startsWith("# plumb test: failed");
   }
 
-  @Test void doubtsWhatOnlyLooksTried() throws IOException {
+  @Test
+  void knowsATaskThatChangesOnEveryRunAfterARewrite() throws IOException {
+    write(
+        "site.yml",
+        PLAY
+            + "    - {name: Date, command: date}\n    - {name: Try, lineinfile: {path: OUT/a, line: a, create: true}, check_mode: true}\n");
+    commit();
+    write(
+        "site.yml",
+        PLAY
+            + "    - {name: Time, command: date, register: now}\n    - {name: Probe, lineinfile: {path: OUT/a, line: b, create: true}, check_mode: true}\n");
+
+    assertThat(test()).startsWith("# plumb test: passed");
+  }
+
+  @Test
+  void doubtsTheRemovalOfAVariableOfOtherHosts() throws IOException {
+    write("group_vars/db.yml", "size: 1\nkind: a\n");
+    commit();
+    write("group_vars/db.yml", "kind: a\n");
+
+    assertThat(test())
+        .contains("The removal of the variable size (group_vars/db.yml) is not tested.");
+  }
+
+  @Test
+  void doubtsWhatOnlyLooksTried() throws IOException {
     String tasks =
         """
             - {name: Homes, file: {path: 'OUT/{{ item.name }}', state: directory}, loop: '{{ homes }}', when: item.wanted}
