@@ -572,6 +572,7 @@ class ArchitectureTest {
           row(
               "engine",
               "Runs plays: their hosts, batches, handlers",
+              "module.outage",
               "change",
               "state",
               "language.dialect",

@@ -328,7 +328,7 @@ public final class Engine implements RunExecutor {
         .ifPresent(test -> test.represented().forEach(host -> vars.host(host).factsDue(true)));
     ServiceWatch services = new ServiceWatch();
     if (!check && hooks.checkout().isPresent()) {
-      services.start();
+      services.start(options.records().settle());
     }
     // A plan must not fail where its safe apply would continue.
     if (check && hooks.inputs().needsAllFiles() && hooks.confinement().isEmpty()) {

@@ -93,7 +93,9 @@ public final class EngineRun {
     this.context = shared.tasks();
     this.outages =
         new OutageCheck(
-            shared, options.records().isGuarded() || context.mode().repair().isPresent());
+            shared,
+            options.records().isGuarded() || context.mode().repair().isPresent(),
+            options.records().settle());
     this.logins = new LoginCheck(context);
   }
 

@@ -8,6 +8,7 @@ import dev.plumb.engine.services.DownService;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.module.outage.Settle;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
@@ -36,6 +37,10 @@ public final class OutageCheck {
   private final PlayContext shared;
   private final TaskContext context;
   private final boolean failsHosts;
+  private final Settle settle;
+
+  /** The machines that each comparison looks at again, with the last value of {@code isLast}. */
+  private final Map<ChangedMachine, Boolean> young = new LinkedHashMap<>();
 
   /** By machine and service. */
   private final Map<List<Object>, Outage> outages = new LinkedHashMap<>();
@@ -49,7 +54,8 @@ public final class OutageCheck {
   /**
    * @param failsHosts otherwise an outage is a warning, and only the end of the run is compared
    */
-  OutageCheck(PlayContext shared, boolean failsHosts) {
+  OutageCheck(PlayContext shared, boolean failsHosts, Settle settle) {
+    this.settle = settle;
     this.shared = shared;
     this.context = shared.tasks();
     this.failsHosts = failsHosts;
@@ -74,20 +80,36 @@ public final class OutageCheck {
         context.services().changedBy(hosts.stream().map(HostRun::name).toList()).stream()
             .filter(this::isDue)
             .toList();
-    compare(due, machine -> isLast.test(machine.name()));
+    if (due.isEmpty()) {
+      return Set.of();
+    }
+    due.forEach(young::remove);
+    young
+        .keySet()
+        .removeIf(machine -> !machine.isYoung() || machine.isDue() || !isReachable(machine));
+    List<ChangedMachine> all = Stream.concat(young.keySet().stream(), due.stream()).toList();
+    compare(
+        all,
+        machine -> young.getOrDefault(machine, isLast.test(machine.name())),
+        machine -> young.containsKey(machine) ? Settle.NONE : settle);
+    due.forEach(machine -> young.put(machine, isLast.test(machine.name())));
     Set<HostRun> blamed = new LinkedHashSet<>();
-    due.forEach(machine -> blamed.addAll(publishNew(machine, play)));
+    all.forEach(machine -> blamed.addAll(publishNew(machine, play)));
     return blamed;
   }
 
   /** A command that {@code changed_when} has called unchanged is no change. */
   private boolean isDue(ChangedMachine machine) {
     return machine.isDue()
-        && shared.hosts().find(machine.name()).filter(HostRun::isUnreachable).isEmpty()
+        && isReachable(machine)
         && (machine.hasCertainChange()
             || hosts(machine.changers()).stream()
                 .map(HostRun::summary)
                 .anyMatch(OutageCheck::mayHaveChanged));
+  }
+
+  private boolean isReachable(ChangedMachine machine) {
+    return shared.hosts().find(machine.name()).filter(HostRun::isUnreachable).isEmpty();
   }
 
   private static boolean mayHaveChanged(HostSummary counts) {
@@ -98,19 +120,25 @@ public final class OutageCheck {
     return names.stream().flatMap(name -> shared.hosts().find(name).stream()).toList();
   }
 
-  private void compare(List<ChangedMachine> machines, Predicate<ChangedMachine> isLast) {
+  private void compare(
+      List<ChangedMachine> machines,
+      Predicate<ChangedMachine> isLast,
+      Function<ChangedMachine, Settle> wait) {
     if (machines.isEmpty() || context.interruption().isRequested()) {
       return;
     }
-    ChangedMachine.Waits waits =
-        new ChangedMachine.Waits(
-            context.executor()::pause, context.interruption()::isRequested, failsHosts);
     context
         .executor()
         .runUntilBlocked(
             machines,
             machine -> {
-              context.events().publishBusy(machine.name(), "comparing its services");
+              ChangedMachine.Waits waits =
+                  new ChangedMachine.Waits(
+                      context.executor()::pause,
+                      context.interruption()::isRequested,
+                      failsHosts,
+                      wait.apply(machine),
+                      doing -> context.events().publishBusy(machine.name(), doing));
               ChangedMachine.Result result = machine.compare(isLast.test(machine), waits);
               result.gap().ifPresent(context.events()::warn);
               // What was down stays so unless a comparison shows otherwise.
@@ -186,6 +214,12 @@ public final class OutageCheck {
     }
   }
 
+  /** Returns whether this run has reported a service of a machine. */
+  public boolean hasReported(HostName machine, String service) {
+    return outages.values().stream()
+        .anyMatch(each -> each.host().equals(machine) && each.service().equals(service));
+  }
+
   public boolean isDown(HostName host, String what) {
     return Optional.ofNullable(outages.get(List.of(host, what))).filter(Outage::isDown).isPresent();
   }
@@ -225,8 +259,7 @@ public final class OutageCheck {
   public void afterUndo(List<HostRun> hosts, Play play) {
     List<ChangedMachine> machines =
         context.services().changedBy(EngineRun.names(hosts)).stream()
-            .filter(
-                each -> shared.hosts().find(each.name()).filter(HostRun::isUnreachable).isEmpty())
+            .filter(this::isReachable)
             .toList();
     // A machine that others have changed too keeps what their tasks have stopped.
     machines.stream()
@@ -234,7 +267,8 @@ public final class OutageCheck {
         .forEach(ChangedMachine::noteUndo);
     Map<ChangedMachine, List<DownService>> reported = new HashMap<>();
     machines.forEach(machine -> reported.put(machine, new ArrayList<>(down(machine))));
-    compare(machines, _ -> true);
+    // After an outage, time matters less than a certain answer.
+    compare(machines, _ -> true, _ -> settle.whole());
     for (ChangedMachine machine : machines) {
       publishNew(machine, play);
       reported.merge(
@@ -252,7 +286,7 @@ public final class OutageCheck {
             .filter(each -> !missing.apply(each).isEmpty() && !context.interruption().isRequested())
             .toList();
     context.executor().runUntilBlocked(restarted, each -> each.startAgain(missing.apply(each)));
-    compare(restarted, _ -> true);
+    compare(restarted, _ -> true, _ -> settle.whole());
     restarted.forEach(machine -> publishNew(machine, play));
     reported.forEach((machine, all) -> all.forEach(service -> update(machine, service)));
   }

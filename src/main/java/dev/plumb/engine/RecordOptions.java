@@ -1,5 +1,6 @@
 package dev.plumb.engine;
 
+import dev.plumb.module.outage.Settle;
 import dev.plumb.project.playbook.Play;
 import java.time.Instant;
 import java.util.List;
@@ -13,13 +14,15 @@ import java.util.Optional;
  * @param safe whether a silent check comes first, and a host is undone where that helps
  * @param findsLeftovers false unless the run has all tasks of its playbooks
  * @param part empty unless other processes do the rest of the run
+ * @param settle how long the comparison of services waits after a start
  */
 public record RecordOptions(
     int keepUndo,
     boolean undoOnFailure,
     boolean safe,
     boolean findsLeftovers,
-    Optional<Part> part) {
+    Optional<Part> part,
+    Settle settle) {
   /**
    * A part of a run.
    *
@@ -31,7 +34,11 @@ public record RecordOptions(
   public static final RecordOptions NONE = new RecordOptions(0, false, false);
 
   public RecordOptions(int keepUndo, boolean undoOnFailure, boolean findsLeftovers) {
-    this(keepUndo, undoOnFailure, false, findsLeftovers, Optional.empty());
+    this(keepUndo, undoOnFailure, false, findsLeftovers, Optional.empty(), Settle.FIXED);
+  }
+
+  public RecordOptions with(Settle other) {
+    return new RecordOptions(keepUndo, undoOnFailure, safe, findsLeftovers, part, other);
   }
 
   /** Returns whether an outage fails its host, which may then be undone. */

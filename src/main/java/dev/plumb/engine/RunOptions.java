@@ -237,7 +237,8 @@ public record RunOptions(
         variables,
         new ProbeOptions(
             probes.lookahead(), probes.runQueries(), probes.readOnlyTasks(), probes.goal(), true),
-        new RecordOptions(0, false, true, records.findsLeftovers(), Optional.empty()));
+        new RecordOptions(
+            0, false, true, records.findsLeftovers(), Optional.empty(), records.settle()));
   }
 
   /** Returns the options of the check after a safe apply that has postponed tasks. */

@@ -220,7 +220,7 @@ public final class Aftercare implements RunFollower {
     LeftoverSearch search = LeftoverSearch.of(run);
     atEnd.accept(additions.map(search::with).orElse(search));
     if (run.shared().tasks().mode().check()) {
-      protection.nameInterruptedRuns();
+      protection.nameEarlierRuns();
     }
   }
 

@@ -116,11 +116,15 @@ final class Protection {
           .validations()
           .runDue(context, all.stream().filter(host -> !run.hasStopped(host.name())).toList());
       end(all, plays, plays.getLast().target().play());
+      LateDeaths.name(run);
     }
   }
 
-  /** Lets a check name the runs that have not judged its hosts, once it has read their records. */
-  void nameInterruptedRuns() {
+  /**
+   * Lets a check name what earlier runs have not seen of its hosts, once it has read their records.
+   */
+  void nameEarlierRuns() {
+    LateDeaths.name(run);
     earlier.name(List.copyOf(run.shared().hosts().all()));
   }
 

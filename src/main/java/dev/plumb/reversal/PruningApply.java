@@ -77,7 +77,8 @@ public final class PruningApply implements RunExecutor {
                     records.undoOnFailure(),
                     records.safe(),
                     true,
-                    Optional.empty()));
+                    Optional.empty(),
+                    records.settle()));
         ended =
             merged(
                 applied,

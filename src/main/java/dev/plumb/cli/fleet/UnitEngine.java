@@ -126,8 +126,8 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
         false,
         false,
         given.findsLeftovers() && own.size() == all.size(),
-        Optional.of(
-            new RecordOptions.Part(attempt.order(), all.subList(0, unit.firstPlay()), own)));
+        Optional.of(new RecordOptions.Part(attempt.order(), all.subList(0, unit.firstPlay()), own)),
+        given.settle());
   }
 
   /** The submitter has answered all questions, and only the project's settings count. */

@@ -7,6 +7,7 @@ import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.LockOptions;
+import dev.plumb.module.outage.Settle;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.value.Secret;
@@ -81,6 +82,8 @@ public record HostOptions(
         "N",
         "Number of runs that can be undone (default: 0; plumb init sets 10).",
         "--keep-undo");
+    Flags.value(
+        spec, "TIME", "How long a started service must keep running: a time, or auto.", "--settle");
     Flags.flag(spec, "Probe, read and change nothing before its task's turn.", "--no-lookahead");
     Flags.flag(
         spec, "Let a check run all commands that have changed_when: false.", "--run-queries");
@@ -189,7 +192,7 @@ public record HostOptions(
                 Flags.all(given, "--read-only-task"),
                 ProbeOptions.Goal.RUN,
                 Flags.has(given, "--validate") && !Flags.has(given, "--no-validate")),
-            records(given, mode));
+            records(given, mode, environment));
     return new HostOptions(
         inventory(given),
         vault,
@@ -286,7 +289,8 @@ public record HostOptions(
     };
   }
 
-  private static RecordOptions records(ParseResult given, Mode mode) {
+  private static RecordOptions records(
+      ParseResult given, Mode mode, ProcessEnvironment environment) {
     int keep = given.matchedOptionValue("--keep-undo", 0);
     if (keep < 0) {
       throw Flags.invalid("--keep-undo", "must not be negative, but is " + keep);
@@ -299,7 +303,28 @@ public record HostOptions(
         given.commandSpec().findOption("--tags") != null
             && Stream.of("--tags", "--skip-tags", "--start-at-task", "--step")
                 .noneMatch(option -> Flags.has(given, option));
-    return new RecordOptions(keep, undoes, safe, hasAllTasks, Optional.empty());
+    // Scripts, and runs that act on an outage, wait the whole time unless they ask for less.
+    boolean isAttended =
+        environment.terminals().out()
+            && !safe
+            && !undoes
+            && !Set.of("watch", "test").contains(given.commandSpec().name());
+    Settle settle =
+        Flags.text(given, "--settle")
+            .map(HostOptions::settle)
+            .orElse(isAttended ? Settle.AUTO : Settle.FIXED);
+    return new RecordOptions(keep, undoes, safe, hasAllTasks, Optional.empty(), settle);
+  }
+
+  private static Settle settle(String text) {
+    if (text.equals("auto")) {
+      return Settle.AUTO;
+    }
+    if (!text.matches("\\d{1,3}(\\.\\d{1,2})?s?|\\d{1,2}m")) {
+      throw Flags.invalid(
+          "--settle", "must be auto, or a time such as 0, 2.5s or 1m, but is \"" + text + "\"");
+    }
+    return new Settle(Duration.parse("PT" + text.replaceFirst("(?<=\\d)$", "s")), false);
   }
 
   public HostOptions with(RunOptions other) {

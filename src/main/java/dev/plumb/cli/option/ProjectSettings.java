@@ -54,6 +54,7 @@ public final class ProjectSettings {
     OPTIONS.put("strict_templates", ProjectOptions.STRICT_TEMPLATES);
     OPTIONS.put("validate", "--validate");
     OPTIONS.put("safe", "--safe");
+    OPTIONS.put("settle", "--settle");
   }
 
   /** Not an option: the directories and jars that hold further modules. */

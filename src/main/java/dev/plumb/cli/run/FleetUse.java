@@ -11,7 +11,7 @@ enum FleetUse {
       """
       --ansible --become --become-method --become-user --connection
       --flush-cache --force-handlers --forks --host-keys --keep-undo --lock-timeout --no-lookahead
-      --private-key --read-only-task --run-queries --scp-extra-args --sftp-extra-args --skip-tags
+      --private-key --read-only-task --run-queries --scp-extra-args --settle --sftp-extra-args --skip-tags
       --ssh-common-args --ssh-extra-args --strict-templates --tags --timeout --user --validate --no-validate
       """),
 

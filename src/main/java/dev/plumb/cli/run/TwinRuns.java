@@ -14,6 +14,7 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.session.Connector;
 import dev.plumb.engine.session.UnreachableHost;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.module.outage.Settle;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.Inventory;
@@ -201,6 +202,8 @@ public class TwinRuns implements TwinTrial.Runner {
     say(stage + " of " + revision);
     inventory.forgetAdditions();
     RunOptions plan = limitedTo(twins.names()).forValidatedPlan();
+    // No later run would notice a service that dies after it has shown that it works.
+    Settle settle = plan.records().settle().whole();
     Engine engine = engine(sink);
     running = Optional.of(engine);
     engine.run(
@@ -208,8 +211,9 @@ public class TwinRuns implements TwinTrial.Runner {
         inventory,
         switch (kind) {
           case PLAN -> plan;
-          case SAFE_APPLY -> plan.in(Mode.APPLY).with(new RecordOptions(0, true, false));
-          case APPLY -> plan.in(Mode.APPLY);
+          case SAFE_APPLY ->
+              plan.in(Mode.APPLY).with(new RecordOptions(0, true, false).with(settle));
+          case APPLY -> plan.in(Mode.APPLY).with(plan.records().with(settle));
         },
         hooks.recording(Wiring.checkout(playbooks, hosts, environment)));
   }

@@ -445,12 +445,22 @@ public final class DriftTracker {
 
   /** Returns the logs of unfinished runs, as far as this run has read the records beside them. */
   public Map<Owner, List<String>> due(Set<HostName> hosts) {
+    return notes(hosts, RecordWriter::due);
+  }
+
+  /** Returns in the same way the young services of earlier runs whose processes have ended. */
+  public Map<Owner, List<String>> ended(Set<HostName> hosts) {
+    return notes(hosts, RecordWriter::ended);
+  }
+
+  private Map<Owner, List<String>> notes(
+      Set<HostName> hosts, Function<RecordWriter, List<String>> kind) {
     Map<Owner, List<String>> found = new HashMap<>();
     records.forEach(
         (owner, writer) -> {
           if (owner.session().target().filter(to -> hosts.contains(to.host())).isPresent()
-              && !writer.due().isEmpty()) {
-            found.put(owner, writer.due());
+              && !kind.apply(writer).isEmpty()) {
+            found.put(owner, kind.apply(writer));
           }
         });
     return found;

@@ -13,6 +13,8 @@ final class RecordReading {
 
   private static final String DUE = "\n== due ";
 
+  private static final String ENDED = "\n== ended ";
+
   private final Reading<?> reading;
   private @Nullable RecordDirectory stored;
   private Ledger.@Nullable Stored ledger;
@@ -33,10 +35,20 @@ final class RecordReading {
 
   /** Returns the logs for an undo whose runs have not compared the host yet. */
   List<String> due() {
+    return linesAfter(DUE);
+  }
+
+  /** Returns the process and the name of each young service of an earlier run that has ended. */
+  List<String> ended() {
+    return linesAfter(ENDED);
+  }
+
+  private List<String> linesAfter(String heading) {
     List<String> names = new ArrayList<>();
     String text = text();
-    for (int at = text.indexOf(DUE); at >= 0; at = text.indexOf(DUE, at + 1)) {
-      names.add(text.substring(at + DUE.length()).lines().findFirst().orElse(""));
+    for (int at = text.indexOf(heading); at >= 0; at = text.indexOf(heading, at + 1)) {
+      int end = text.indexOf('\n', at + 1);
+      names.add(text.substring(at + heading.length(), end < 0 ? text.length() : end));
     }
     return names;
   }

@@ -61,6 +61,11 @@ final class RecordWriter {
     return snapshot == null ? List.of() : snapshot.due();
   }
 
+  /** Returns {@link RecordReading#ended} in the same way. */
+  synchronized List<String> ended() {
+    return snapshot == null ? List.of() : snapshot.ended();
+  }
+
   private synchronized RecordReading snapshot() {
     if (snapshot == null) {
       RecordReader.Found found = reader.read(session, as);

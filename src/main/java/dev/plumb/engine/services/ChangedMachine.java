@@ -11,6 +11,7 @@ import dev.plumb.module.outage.ServiceList;
 import dev.plumb.module.outage.ServiceOrder;
 import dev.plumb.module.outage.ServiceStatus;
 import dev.plumb.module.outage.ServiceStatus.Kind;
+import dev.plumb.module.outage.Settle;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
@@ -43,6 +44,8 @@ public final class ChangedMachine {
   /** After so many looks, the pause between them grows by a second. */
   private static final int LOOKS_PER_PACE = 15;
 
+  private static final int MAX_ANNOUNCED = 3;
+
   private final HostName name;
   private final BooleanSupplier hasHiddenContent;
   private final Set<RunAs> listedAs = new HashSet<>();
@@ -61,6 +64,9 @@ public final class ChangedMachine {
 
   /** The number of effects at the last comparison that has covered all services. */
   private int compared;
+
+  /** The host's time until which a service deserves another look, because its wait ended early. */
+  private long youngUntil;
 
   /** The titles of the services that ran at the last comparison. */
   private final Set<String> running = new HashSet<>();
@@ -84,10 +90,10 @@ public final class ChangedMachine {
   }
 
   /** Returns the command that lists the services, unless a user with all rights has done that. */
-  synchronized Optional<Command> listing(RunAs user) {
+  synchronized Optional<Command> listing(RunAs user, Settle settle) {
     boolean isNeeded =
         !listedAs.contains(user) && (!isListed || (before != null && !before.isRoot()));
-    return isNeeded ? Optional.of(ServiceCommands.list()) : Optional.empty();
+    return isNeeded ? Optional.of(ServiceCommands.firstList(settle)) : Optional.empty();
   }
 
   synchronized void listed(RunAs user, String output) {
@@ -195,12 +201,23 @@ public final class ChangedMachine {
     return before != null && effects.size() > compared;
   }
 
+  /** Returns whether the last comparison came before a service had had its whole time to die. */
+  public synchronized boolean isYoung() {
+    return before != null && youngUntil > 0;
+  }
+
   /**
    * What a comparison needs of the run.
    *
    * @param isGuarded whether an outage fails the host, which is worth a longer wait
+   * @param announce gets what the comparison is doing
    */
-  public record Waits(Consumer<Duration> pause, BooleanSupplier isInterrupted, boolean isGuarded) {}
+  public record Waits(
+      Consumer<Duration> pause,
+      BooleanSupplier isInterrupted,
+      boolean isGuarded,
+      Settle settle,
+      Consumer<String> announce) {}
 
   /**
    * The result of a comparison.
@@ -238,7 +255,15 @@ public final class ChangedMachine {
 
   private Result compare(ServiceList first, RunAs as, boolean isLast, Waits waits) {
     Probe<Optional<ServiceList>> probe =
-        Probe.output(ServiceCommands.compare(first, orders)).map(ServiceList::parse);
+        Probe.output(ServiceCommands.compare(first, orders, waits.settle()))
+            .map(ServiceList::parse);
+    announce(
+        first.services().values().stream()
+            .filter(
+                each ->
+                    !waits.settle().time().isZero()
+                        && orders.stream().anyMatch(order -> order.starts() && order.names(each))),
+        waits);
     long firstLook = 0;
     for (int looks = 1; ; looks++) {
       Reading<Optional<ServiceList>> reading = session.queryNow(Cause.SERVICES, as, probe);
@@ -270,11 +295,37 @@ public final class ChangedMachine {
                     started.add(service.title());
                   }
                 });
+        if (!first.isOfUsers()) {
+          before = first.describedBy(now);
+          youngUntil =
+              now.isEarly()
+                  ? now.time() + waits.settle().time().toSeconds()
+                  : now.time() < youngUntil ? youngUntil : 0;
+        }
         return new Result(
             explained(down, first, as), unread(first, now).or(() -> unsettled(verdicts)));
       }
+      announce(
+          verdicts.stream()
+              .flatMap(
+                  each ->
+                      each instanceof Verdict.Open(ServiceStatus open)
+                          ? Stream.of(open)
+                          : Stream.of()),
+          waits);
       waits.pause().accept(Duration.ofSeconds(1L + looks / LOOKS_PER_PACE));
     }
+  }
+
+  private static void announce(Stream<ServiceStatus> awaited, Waits waits) {
+    String names =
+        awaited.limit(MAX_ANNOUNCED).map(ServiceStatus::title).collect(Collectors.joining(", "));
+    waits
+        .announce()
+        .accept(
+            names.isEmpty()
+                ? "comparing its services"
+                : "waiting for " + names + " to keep running");
   }
 
   private Optional<Diagnostic> unsettled(List<Verdict> verdicts) {

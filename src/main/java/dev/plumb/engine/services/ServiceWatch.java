@@ -11,6 +11,7 @@ import dev.plumb.engine.session.StepResults;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.outage.ServiceList;
 import dev.plumb.module.outage.ServiceOrder;
+import dev.plumb.module.outage.Settle;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
@@ -42,6 +43,7 @@ public final class ServiceWatch {
 
   private final DeadServices dead = new DeadServices(this);
   private volatile boolean isStarted;
+  private volatile Settle settle = Settle.FIXED;
   private volatile Keeper keeper = (_, _, listing) -> listing;
 
   /** By machine: the services that tasks have found stopped before its first change. */
@@ -93,7 +95,8 @@ public final class ServiceWatch {
   }
 
   /** Until then it sends and notes nothing. */
-  public void start() {
+  public void start(Settle wait) {
+    settle = wait;
     isStarted = true;
   }
 
@@ -121,7 +124,7 @@ public final class ServiceWatch {
         call.instance().task().neverChanges() && batch.group().changes().isEmpty()
             ? Optional.empty()
             : machine
-                .listing(call.runAs())
+                .listing(call.runAs(), settle)
                 .map(list -> new Step.Run(keeper.keeping(session, call.runAs(), list)));
     List<TaskEffect> effects = effects(host, batch, notified);
     Optional<Step> ofUsers =

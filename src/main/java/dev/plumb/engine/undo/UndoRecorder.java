@@ -191,7 +191,7 @@ public final class UndoRecorder {
   }
 
   /** Adds a step to those that {@link #end} returns. */
-  void endWith(DriftTracker.Owner owner, Step step) {
+  public void endWith(DriftTracker.Owner owner, Step step) {
     lastSteps.computeIfAbsent(owner, _ -> new ConcurrentLinkedQueue<>()).add(step);
   }
 

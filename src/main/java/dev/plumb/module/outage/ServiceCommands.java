@@ -8,15 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The commands that list the services of a host, read a log, and start one. None of them fails. */
 public final class ServiceCommands {
 
-  /** How long a service that was just started gets to die. */
-  private static final int GRACE_SECONDS = 5;
+  /** How much longer a service gets to die on a busy host, where it waits for a processor. */
+  private static final int BUSY_SECONDS = 25;
 
-  /** The limit for that on a busy host, where the time without a processor does not count. */
-  private static final int MOST_SECONDS = 30;
+  /** A service that was started this long before the first list may be in a loop of restarts. */
+  private static final int RECENT_SECONDS = 2 * ServiceComparison.STABLE_SECONDS;
+
+  /** A list in a variable must stay below the kernel's limit for one string. */
+  private static final int MAX_LISTED = 1000;
 
   /** The option of systemctl for a user's manager. */
   public static final String USER_OPTION = "--user";
@@ -32,8 +36,9 @@ public final class ServiceCommands {
   private static final ShellScript LIST = ShellScript.of(ServiceCommands.class, "list-services.sh");
   private static final ShellScript COMPARE =
       ShellScript.of(ServiceCommands.class, "compare-services.sh")
-          .with("GRACE_SECONDS", Integer.toString(GRACE_SECONDS))
-          .with("MOST_SECONDS", Integer.toString(MOST_SECONDS));
+          .with("BUSY_SECONDS", Integer.toString(BUSY_SECONDS));
+  private static final ShellScript FORGET =
+      ShellScript.of(ServiceCommands.class, "forget-young.sh");
   private static final ShellScript LOG =
       ShellScript.of(ServiceCommands.class, "service-log.sh")
           .with("LOG_LINES", Integer.toString(LOG_LINES));
@@ -43,6 +48,21 @@ public final class ServiceCommands {
 
   public static Command list() {
     return LIST.command().withTimeout(TIMEOUT);
+  }
+
+  /** Returns the command for the list before a run, which only names most units that run. */
+  public static Command firstList(Settle settle) {
+    Map<String, String> settings = new TreeMap<>();
+    settings.put("PLUMB_RECENT", Integer.toString(RECENT_SECONDS));
+    if (settle.endsWithEvidence()) {
+      settings.put("PLUMB_LISTS_PORTS", "yes");
+    }
+    return list().withEnvironment(settings);
+  }
+
+  /** Returns the command that removes lines of a host's note of young services. */
+  public static Command forgetYoung(List<String> lines) {
+    return FORGET.command(lines.toArray(String[]::new));
   }
 
   /** Returns the command that lists the units of the user who runs it; for root, of all users. */
@@ -58,7 +78,7 @@ public final class ServiceCommands {
   /**
    * Returns the command that lists again, once the services that were started since are old enough.
    */
-  public static Command compare(ServiceList first, List<ServiceOrder> orders) {
+  public static Command compare(ServiceList first, List<ServiceOrder> orders, Settle settle) {
     List<String> containers = new ArrayList<>();
     List<String> reloaded = new ArrayList<>();
     List<String> units = new ArrayList<>();
@@ -75,11 +95,50 @@ public final class ServiceCommands {
       }
     }
     units.addAll(0, List.of(Long.toString(first.time()), String.join("\n", containers)));
+    Map<String, String> settings = new TreeMap<>(first.isOfUsers() ? OF_USERS : testing(reloaded));
+    settings.put("PLUMB_SETTLE", Long.toString(settle.time().toMillis() / 10));
+    if (!first.isOfUsers()) {
+      settings.putAll(described(first, orders));
+      settings.putAll(settle.endsWithEvidence() ? evidence(first) : Map.of());
+    }
     return COMPARE
         .command(units.toArray(String[]::new))
-        .withEnvironment(first.isOfUsers() ? OF_USERS : testing(reloaded))
-        .withTimeout(TIMEOUT)
+        .withEnvironment(settings)
+        .withTimeout(TIMEOUT.plus(settle.time()))
         .unshared();
+  }
+
+  /** The second list describes what the first has, and what a task names. */
+  private static Map<String, String> described(ServiceList first, List<ServiceOrder> orders) {
+    List<String> names =
+        first.services().values().stream()
+            .filter(each -> each.kind() == Kind.UNIT && each.name().endsWith(".service"))
+            .filter(
+                each -> each.changed() > 0 || orders.stream().anyMatch(order -> order.names(each)))
+            .map(ServiceStatus::name)
+            .toList();
+    return names.size() > MAX_LISTED
+        ? Map.of()
+        : Map.of(
+            "PLUMB_RECENT",
+            Integer.toString(RECENT_SECONDS),
+            "PLUMB_DESCRIBED",
+            String.join("\n", names));
+  }
+
+  /** A service that has died before may show that it works each time, and then die again. */
+  private static Map<String, String> evidence(ServiceList first) {
+    List<String> doubted =
+        first.services().values().stream()
+            .filter(each -> each.isDead() || each.isUnsteady(first.time()))
+            .map(each -> (each.kind() == Kind.UNIT ? "" : "/") + each.name())
+            .toList();
+    return doubted.size() > MAX_LISTED || first.ports().size() > MAX_LISTED
+        ? Map.of()
+        : Map.of(
+            "PLUMB_EVIDENCE", "yes",
+            "PLUMB_DOUBTED", String.join("\n", doubted),
+            "PLUMB_PORTS", String.join("\n", first.ports()));
   }
 
   private static Map<String, String> testing(List<String> containers) {

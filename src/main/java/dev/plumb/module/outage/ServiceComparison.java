@@ -50,7 +50,7 @@ public record ServiceComparison(
     record Fine() implements Verdict {}
 
     /** A later list will show. */
-    record Open() implements Verdict {}
+    record Open(ServiceStatus service) implements Verdict {}
 
     /** The time is up, and it neither works nor has failed. */
     record Unsettled(ServiceStatus service, String how) implements Verdict {}
@@ -64,7 +64,10 @@ public record ServiceComparison(
   }
 
   private static final Verdict FINE = new Verdict.Fine();
-  private static final Verdict OPEN = new Verdict.Open();
+
+  public ServiceComparison {
+    before = before.describedBy(now);
+  }
 
   public List<Verdict> verdicts() {
     // The units of a host that shuts down are on their way out.
@@ -148,15 +151,10 @@ public record ServiceComparison(
       this.former =
           lists.before.services().getOrDefault(service.title(), service.in(State.STOPPED));
       this.orders = lists.ordersFor(service).filter(order -> order.names(service)).toList();
-      // A service in a loop of restarts is often found running.
       this.wasBroken =
           former.state() == State.FAILED
               || (former.state() == State.RESTARTING && !former.endedCleanly())
-              || (former.state() != State.RESTARTING
-                  && former.state() != State.STOPPED
-                  && former.restarts() > 0
-                  && !former.is(Trait.CYCLING)
-                  && lists.before.time() - former.changed() < STABLE_SECONDS);
+              || former.isUnsteady(lists.before.time());
       this.ranBefore = (former.isUp() || isCycling(former)) && !wasBroken;
       this.waited = lists.now.time() - lists.firstLook;
     }
@@ -222,7 +220,7 @@ public record ServiceComparison(
                 ? down("has no process left")
                 : reloaded();
         case BUSY -> busy();
-        case RESTARTING -> isWorker() ? FINE : waited < PATIENCE_SECONDS ? OPEN : restarting();
+        case RESTARTING -> isWorker() ? FINE : waited < PATIENCE_SECONDS ? open() : restarting();
         case FAILED ->
             isStoppedOnPurpose()
                 ? FINE
@@ -251,13 +249,13 @@ public record ServiceComparison(
         Verdict reloaded = reloaded();
         return reloaded.equals(FINE) ? service.health().map(this::checked).orElse(FINE) : reloaded;
       }
-      return service.started() - lists.firstLook < PATIENCE_SECONDS ? OPEN : restarting();
+      return service.started() - lists.firstLook < PATIENCE_SECONDS ? open() : restarting();
     }
 
     private Verdict busy() {
       boolean isMissed = ranBefore && former.state() == State.RUNNING && !isToStop();
       if (waited < (isMissed ? lists.longestWait() : PATIENCE_SECONDS + STABLE_SECONDS)) {
-        return OPEN;
+        return open();
       }
       // A worker is often found between two runs.
       if (!isMissed || isCycling(former)) {
@@ -281,11 +279,11 @@ public record ServiceComparison(
       if (health.isUnhealthy()) {
         // The failed checks may be from the middle of the run, or of a slow start.
         return waited < PATIENCE_SECONDS || (health.checked() <= lists.firstLook && isCheckDue)
-            ? OPEN
+            ? open()
             : down("is unhealthy");
       }
       if (isCheckDue) {
-        return OPEN;
+        return open();
       }
       return lists.isGuarded && health.isFailing()
           ? new Verdict.Unsettled(service, "fails its health check, but is not unhealthy yet")
@@ -302,7 +300,7 @@ public record ServiceComparison(
                 && isToRun()
                 && service.changed() < lists.before.time()
                 && waited < RELOAD_SECONDS
-            ? OPEN
+            ? open()
             : FINE;
       }
       boolean wasRejecting = !former.rejection().isEmpty();
@@ -386,6 +384,10 @@ public record ServiceComparison(
 
     private String ending() {
       return service.ending().isEmpty() ? "" : " (" + service.ending() + ")";
+    }
+
+    private Verdict open() {
+      return new Verdict.Open(service);
     }
 
     private Verdict down(String how) {

@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
  * @param services by their titles
  * @param lastEvents for each container, {@code kill} or the status with which it has ended by
  *     itself
+ * @param ports the addresses on which the host listens, if it was asked
+ * @param isEarly whether a service has shown that it works, and so has not had its whole time to
+ *     die
  */
 public record ServiceList(
     long time,
@@ -36,7 +39,9 @@ public record ServiceList(
     Set<String> users,
     Set<String> unread,
     Map<String, ServiceStatus> services,
-    Map<String, String> lastEvents) {
+    Map<String, String> lastEvents,
+    Set<String> ports,
+    boolean isEarly) {
 
   static final String KILLED = "kill";
 
@@ -79,7 +84,9 @@ public record ServiceList(
             users,
             unread,
             services,
-            lastEvents(all.lines("@events"))));
+            lastEvents(all.lines("@events")),
+            new TreeSet<>(all.lines("@ports").stream().map(line -> line.split(" ", 2)[0]).toList()),
+            headings.containsKey("@early")));
   }
 
   /** The output for one manager: lines below headings that begin with {@code @}. */
@@ -142,7 +149,9 @@ public record ServiceList(
         users,
         later.unread,
         all,
-        lastEvents);
+        lastEvents,
+        ports,
+        isEarly);
   }
 
   /** Returns this list with the services that only an earlier one has seen running. */
@@ -160,7 +169,22 @@ public record ServiceList(
         users,
         unread,
         all,
-        lastEvents);
+        lastEvents,
+        ports,
+        isEarly);
+  }
+
+  /** Returns this list with what a later one shows of the units that it has only named. */
+  public ServiceList describedBy(ServiceList later) {
+    Map<String, ServiceStatus> all = new TreeMap<>(services);
+    later.services.forEach(
+        (title, now) ->
+            all.computeIfPresent(
+                title,
+                (_, own) ->
+                    own.isOnlyNamed() && !now.isOnlyNamed() ? own.describedBy(now, time) : own));
+    return new ServiceList(
+        time, isRoot, boot, system, dockerd, users, unread, all, lastEvents, ports, isEarly);
   }
 
   /** 137 follows the SIGKILL with which docker ends a container that ignores SIGTERM. */

@@ -1,5 +1,6 @@
 package dev.plumb.module.outage;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,8 @@ public record ServiceStatus(
     String rejection,
     Optional<Health> health,
     List<String> composeUp) {
+
+  private static final long LONG_AGO = 1;
 
   public enum Kind {
     UNIT,
@@ -85,7 +88,7 @@ public record ServiceStatus(
         user,
         state,
         Set.of(),
-        Set.of(stem(name)),
+        Set.copyOf(List.of(stem(name), stem(name).split("@", 2)[0])),
         Set.of(),
         "",
         state != State.FAILED,
@@ -100,6 +103,48 @@ public record ServiceStatus(
   /** Returns the same service, of which only another state is known. */
   ServiceStatus in(State other) {
     return of(kind, name, user, other);
+  }
+
+  /** Returns whether it is a unit that runs, and that a list has only named. */
+  boolean isOnlyNamed() {
+    return kind == Kind.UNIT && state == State.RUNNING && started == 0 && changed == 0;
+  }
+
+  /**
+   * Returns such a unit with what a later description shows of it.
+   *
+   * @param listed the time of its own list
+   */
+  ServiceStatus describedBy(ServiceStatus later, long listed) {
+    boolean isSameProcess = later.started > 0 && later.started < listed;
+    Set<Trait> lasting = new HashSet<>(later.traits);
+    // The first list describes each unit that a timer has started.
+    lasting.removeIf(each -> each == Trait.TIMED || (each == Trait.CYCLING && !isSameProcess));
+    return new ServiceStatus(
+        kind,
+        name,
+        user,
+        state,
+        lasting,
+        later.names,
+        later.needs,
+        "",
+        true,
+        isSameProcess ? later.restarts : 0,
+        isSameProcess ? later.started : LONG_AGO,
+        LONG_AGO,
+        later.changed < listed ? later.rejection : "",
+        health,
+        composeUp);
+  }
+
+  /** Returns whether it was found up shortly after a crash, as in a loop of restarts. */
+  public boolean isUnsteady(long listed) {
+    return state != State.RESTARTING
+        && state != State.STOPPED
+        && restarts > 0
+        && !is(Trait.CYCLING)
+        && listed - changed < ServiceComparison.STABLE_SECONDS;
   }
 
   public static String stem(String name) {

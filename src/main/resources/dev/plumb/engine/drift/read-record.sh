@@ -32,6 +32,9 @@ printf 'files %s' "$d"
 for each in "$d"/undo/*/due; do
   [ ! -e "$each" ] || { each=${each%/due}; printf '\n== due %s\n.' "${each##*/}"; }
 done
+! has young || while read -r process name; do
+  [ -d "/proc/$process" ] || printf '\n== ended %s %s\n.' "$process" "$name"
+done <"$d/young"
 show applied.1
 if has_older_notes; then show applied; fi
 has managed || exit 0

@@ -1,6 +1,7 @@
 # Defines "rejection", for daemons that take the signal for a reload and keep their configuration if the new one is wrong.
 # Others fail their ExecReload or end, which systemd shows.
 
+reload_daemons='nginx|postgres|postmaster|haproxy'
 # Arguments: a unit or /CONTAINER, and its main process. Prints why it has rejected its last reload.
 complaints() {
   read -r program <"/proc/$2/comm" || return
@@ -51,6 +52,6 @@ nginx_complaints() {
 # Prints a note that differs for each rejected reload.
 rejection() {
   read -r program <"/proc/$2/comm" || return 0
-  case $program in nginx | postgres | postmaster | haproxy) said=$(complaints "$@") ;; *) return 0 ;; esac
+  case "|$reload_daemons|" in *"|$program|"*) said=$(complaints "$@") ;; *) return 0 ;; esac
   echo "$1 reload ${said:+$(printf '%s' "$said" | tail -n 1 | cksum)}"
 }

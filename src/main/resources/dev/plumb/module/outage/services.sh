@@ -4,7 +4,7 @@ export LC_ALL=C TZ=UTC SYSTEMD_COLORS=0 PATH="$PATH:/snap/bin"
 set -f
 IFS='
 '
-uid=
+uid='' since=''
 limited() {
   if command -v timeout >/dev/null; then timeout 60 "$@"; else "$@"; fi
 }
@@ -18,17 +18,21 @@ manager() {
   limited "$@"
 }
 # include reloads.sh
+# include listeners.sh
+running_timers='s/^\([^ ]*\.timer\)  *loaded  *active  *running .*/\1/p'
+# include unchanged-units.sh
 units() {
   [ -d /run/systemd/system ] || return 0
   list=$(manager list-units --plain --no-legend --full --type=service,socket,timer,path,mount,automount,swap) || { echo '@unread systemd'; return 0; }
   printf '@units\n%s\n@details\n' "$list"
-  # Describing a unit takes far longer than listing it. Only its socket or timer tells a daemon from a job.
-  kinds='s/^\([^ ]*\.timer\)  *loaded  *active  *running .*/\1/p'
+  # Only its socket or timer tells a daemon from a job.
+  kinds=$running_timers
   case $list in *@*.socket\ * | *@[0-9]*-*.service\ *) kinds=$kinds'; s/^\([^ ]*\.socket\) .*/\1/p' ;; esac
   names=$(printf '%s\n' "$list" "$@" | sed -n '/^user@/d; /^[^ ]*getty[@.]/d; /^[^ ]*  *[^ ]*  *active  *exited /d; s/^\([^ ]*\.service\)\( .*\)\{0,1\}$/\1/p; '"$kinds" | sort -u)
+  without_unchanged
   [ -n "$names" ] || return 0
   # shellcheck disable=SC2086 # one name on each line
-  shown=$(manager show -p Id,Names,LoadState,ActiveState,SubState,UnitFileState,Transient,Job,Type,BusName,Result,ReloadResult,NRestarts,MainPID,TriggeredBy,PartOf,BindsTo,Requires,ExecMainCode,ExecMainStatus,ExecMainStartTimestamp,StateChangeTimestamp,ConditionTimestamp,Accept,TimersCalendar,TimersMonotonic -- $names) || echo '@unread systemd'
+  shown=$(manager show -p Id,Names,LoadState,ActiveState,SubState,UnitFileState,Transient,Job,Type,BusName,Result,ReloadResult,NRestarts,MainPID,TriggeredBy,PartOf,BindsTo,Requires,ExecMainCode,ExecMainStatus,ExecMainStartTimestamp,StateChangeTimestamp,StateChangeTimestampMonotonic,ConditionTimestamp,Accept,TimersCalendar,TimersMonotonic -- $names) || echo '@unread systemd'
   printf '%s\n' "$shown" @notes
   # A service's own properties come before its Id.
   main='' restarts=0
@@ -97,7 +101,9 @@ users() {
 services() {
   [ -d /run/systemd/system ] || [ -S /var/run/docker.sock ] || return 0
   read -r boot </proc/sys/kernel/random/boot_id
-  echo "@host $(date +%s) $(id -u) $boot"
+  listed=$(date +%s)
+  echo "@host $listed $(id -u) $boot"
+  [ -z "$PLUMB_LISTS_PORTS" ] || { echo @ports; listeners; }
   [ -z "$PLUMB_USERS" ] || { echo "@system $(systemctl is-system-running)"; users "$@"; return; }
   # The pipe lets both run at the same time.
   { [ ! -d /run/systemd/system ] || echo "@system $(systemctl is-system-running)"; containers; } | { units "$@" </dev/null; cat; }

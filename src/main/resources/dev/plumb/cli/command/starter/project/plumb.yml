@@ -6,6 +6,8 @@ keep_undo: 10
 validate: true
 # An apply validates first, and undoes a host on which something stops working.
 safe: true
+# After a restart, wait until the service shows that it works, in place of five seconds.
+settle: auto
 # Its tasks ask the hosts whether they work, before and after each change.
 health: health.yml
 # What FreeMarker would silently misread is an error.

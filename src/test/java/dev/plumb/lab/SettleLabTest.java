@@ -1,0 +1,142 @@
+package dev.plumb.lab;
+
+import static dev.plumb.lab.LabHosts.output;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The wait after a start. The server dies at a file or a connection, so no test depends on a time.
+ */
+@OnTheLab
+class SettleLabTest {
+  private static final String HOST = "node2";
+  private static final String RESTART = "- service: {name: shop, state: restarted}\n";
+  private static final String IN_SYNC = "- file: {path: /run/shop, state: directory}\n";
+  private static final String NOTE = "cat /var/lib/plumb/young 2>/dev/null; true";
+  private static final String DIE =
+      "touch /run/shop/die; until systemctl -q is-failed shop; do sleep 0.1; done";
+
+  @TempDir Path folder;
+
+  @BeforeEach
+  void start() {
+    serve(HOST);
+  }
+
+  private static void serve(String host) {
+    output(
+        host,
+        """
+        mkdir -p /run/shop; cd /run/systemd/system
+        cat >/run/shop/server <<END
+        import os, select, socket
+        server = os.path.exists("/run/shop/deaf") or socket.create_server(("", 8399))
+        callers = [] if server is True else [server]
+        while not os.path.exists("/run/shop/die") and not select.select(callers, [], [], 0.05)[0]: pass
+        exit(7)
+        END
+        printf '[Service]\\nExecStart=python3 -S /run/shop/server\\n' >shop.service
+        systemctl daemon-reload; systemctl start shop
+        until ss -ltn | grep -q :8399; do sleep 0.1; done
+        """);
+  }
+
+  @AfterEach
+  void remove() {
+    for (String host : new String[] {"node1", HOST}) {
+      output(
+          host,
+          "systemctl stop shop; systemctl reset-failed; rm -rf /run/shop /run/systemd/system/shop.service /var/lib/plumb/young; systemctl daemon-reload");
+    }
+  }
+
+  private LabHosts.Ran apply(String tasks, String settle) {
+    return LabHosts.apply(folder, HOST, tasks, "--settle", settle).endedWith(0);
+  }
+
+  @Test
+  void leavesALaterDeathToTheNextRun() {
+    assertThat(apply(RESTART, "auto").out()).doesNotContain("Warning");
+    assertThat(output(HOST, NOTE)).endsWith(" shop.service");
+    assertThat(LabHosts.check(folder, HOST, IN_SYNC).endedWith(0).out())
+        .doesNotContain("shop.service");
+
+    output(HOST, DIE);
+
+    String warning =
+        "shop.service on node2 worked when an earlier apply last looked at it, and has failed";
+    assertThat(LabHosts.check(folder, HOST, IN_SYNC).endedWith(0).out()).contains(warning);
+    assertThat(apply(IN_SYNC, "auto").out()).contains(warning);
+    assertThat(output(HOST, NOTE)).isEmpty();
+  }
+
+  @Test
+  void namesNoServiceThatWasStoppedOnPurpose() {
+    apply(RESTART, "auto");
+    output(HOST, "systemctl stop shop");
+
+    assertThat(apply(IN_SYNC, "auto").out()).doesNotContain("shop.service");
+  }
+
+  @Test
+  void waitsTheWholeTimeWithoutEvidenceAndAfterADeath() {
+    output(HOST, "touch /run/shop/deaf");
+    apply(RESTART, "auto");
+    assertThat(output(HOST, NOTE)).isEmpty();
+
+    output(HOST, DIE + "; rm /run/shop/die /run/shop/deaf");
+    apply(RESTART, "auto");
+    assertThat(output(HOST, NOTE)).isEmpty();
+  }
+
+  @Test
+  void endsTheWaitAtADeath() {
+    String tasks =
+        RESTART
+            + "- shell: systemd-run -q --on-active=2 --timer-property=AccuracySec=0.1 touch /run/shop/die";
+
+    // The whole wait would outlast the limit of a test.
+    assertThat(apply(tasks, "90m").out())
+        .contains("shop.service on node2 ran before the run, and has failed");
+  }
+
+  @Test
+  void looksAtAnEarlierBatchAgain() throws IOException {
+    serve("node1");
+    Path play =
+        Files.writeString(
+            folder.resolve("rolling.yml"),
+            """
+            - hosts: node1:node2
+              serial: 1
+              gather_facts: false
+              tasks:
+                - copy: {dest: /run/shop/settings, content: new}
+                - shell: while curl -s node1:8399; [ $? != 7 ]; do sleep 0.1; done
+                  when: inventory_hostname == "node2"
+                - service: {name: shop, state: restarted}
+            """);
+
+    assertThat(
+            LabHosts.plumb("apply", play.toString(), "--safe", "--settle", "auto")
+                .endedWith(3)
+                .out())
+        .contains("shop.service on node1 ran before the run", "node1 is undone");
+    output("node1", "systemctl is-active shop && test ! -e /run/shop/settings");
+  }
+
+  @Test
+  void findsTheDeathOfAUnitThatTheFirstListHasOnlyNamed() {
+    output(HOST, "touch -hd '1 hour ago' /run/systemd/units/invocation:shop.service");
+
+    assertThat(apply("- shell: " + DIE, "auto").out())
+        .contains("shop.service on node2 ran before the run, and has failed (exit status 7)");
+  }
+}
