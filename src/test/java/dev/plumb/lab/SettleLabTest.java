@@ -40,7 +40,7 @@ class SettleLabTest {
         server = os.path.exists("/run/shop/deaf") or socket.create_server(("", 8399))
         callers = [] if server is True else [server]
         while not os.path.exists("/run/shop/die") and not select.select(callers, [], [], 0.05)[0]: pass
-        exit(7)
+        os._exit(7)
         END
         printf '[Service]\\nExecStart=python3 -S /run/shop/server\\n' >shop.service
         systemctl daemon-reload; systemctl start shop
