@@ -9,3 +9,8 @@
       shell: "{{ get }}/ -H 'Accept: application/activity+json' | grep json"
     - name: The proxies let a photo through
       shell: "head -c 3M /dev/zero | {{ get }}/pictrs/image -F 'images[]=@-'"
+    - name: No header comes twice
+      shell: "! {{ get }}/ -D - | cut -s -d: -f1 | sort -f | uniq -di | grep -vi -e set-cookie -e vary"
+    - name: No container's port is public
+      shell: "! ss -Hltnp | grep docker-proxy | grep -v ' 127.0.0.1:'"
+      become: true
