@@ -129,7 +129,7 @@ public class TestSummary {
   private static void printErrors(Path log) throws IOException {
     new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
         .lines()
-        .filter(line -> line.matches("\\[ERROR] \\S.*"))
+        .filter(line -> line.matches("(\\[ERROR]|Error:) \\S.*"))
         .limit(5)
         .forEach(System.out::println);
   }
