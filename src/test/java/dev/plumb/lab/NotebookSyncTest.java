@@ -16,6 +16,8 @@ class NotebookSyncTest {
 
   @Test
   void makesThinsAndMergesSnapshots() throws Exception {
+    Needs.programs("git");
+
     assertPasses("test_snapshots.py");
   }
 

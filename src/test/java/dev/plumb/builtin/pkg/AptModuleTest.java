@@ -428,7 +428,13 @@ class AptModuleTest {
 
     private PackageState query(String name, Path programs) throws Exception {
       Command question = new AptModule().probe(apt.read("name: " + name)).questions().getFirst();
-      ProcessBuilder process = new ProcessBuilder(question.words());
+      // This machine may have no package lists.
+      Files.writeString(programs.resolve("a_Packages"), "");
+      ProcessBuilder process =
+          new ProcessBuilder(
+              question.words().stream()
+                  .map(word -> word.replace("/var/lib/apt/lists", programs.toString()))
+                  .toList());
       process.environment().merge("PATH", programs.toString(), (path, own) -> own + ":" + path);
       return read(new String(process.start().getInputStream().readAllBytes(), UTF_8));
     }

@@ -339,6 +339,7 @@ class TerminalReportTest {
             """
             changed      node2                task 28
 
+            The failures from above:
             failed       node0                install etcd
                 Command failed:\s
 
