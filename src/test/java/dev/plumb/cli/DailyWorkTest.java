@@ -100,6 +100,16 @@ class DailyWorkTest {
   }
 
   @Test
+  void namesTheProjectAboveASubdirectory(@TempDir Path top) {
+    new Project(top).write("plumb.yml", "diff: true");
+    Project role = new Project(top.resolve("roles/shop"));
+    role.write("README.md", "");
+
+    assertThat(role.plumb("check")).isEqualTo(5);
+    assertThat(role.output()).contains("in the project's directory, after \"cd ../..\"");
+  }
+
+  @Test
   void appliesNoUnnamedPlaybookThatOthersCanWrite() throws IOException {
     Files.setPosixFilePermissions(
         folder.resolve("site.yml"), PosixFilePermissions.fromString("rw-rw-rw-"));

@@ -2,7 +2,9 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
@@ -16,6 +18,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Restorer;
 import dev.plumb.restore.Reversible;
@@ -37,6 +40,7 @@ public final class CronModule
         ChangesFiles<CronModule.Spec>,
         Reversible<CronModule.Spec, CronModule.State>,
         Restorer,
+        Warns<CronModule.Spec, CronModule.State>,
         ShowsLines<CronModule.Spec, CronModule.State> {
 
   /** The times that cron knows by name. */
@@ -249,6 +253,20 @@ public final class CronModule
                         "job",
                         some -> some.job(spec.name()),
                         spec.options().backup()));
+  }
+
+  @Override
+  public List<Diagnostic> warnings(Spec spec, State found) {
+    return !spec.env()
+            && spec.state() == Presence.PRESENT
+            && found instanceof State.Table(Crontab table)
+            && table.hasTwice(spec.name())
+        ? List.of(
+            Diagnostic.warning(
+                "Cron job exists twice",
+                Place.NONE,
+                "The table has this job under \"#plumb:\" and under \"#Ansible:\", so both run. Remove the first with its comment. Both tools then manage the second."))
+        : List.of();
   }
 
   @Override

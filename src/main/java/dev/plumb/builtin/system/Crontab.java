@@ -83,6 +83,13 @@ record Crontab(List<String> lines) {
     return new Crontab(kept);
   }
 
+  /** Ansible does not know plumb's marker, and so adds a job of the same name once more. */
+  boolean hasTwice(String name) {
+    return Stream.of(MARKER, ANSIBLE_MARKER)
+        .map(marker -> lines.indexOf(Bytes.line(marker + name)))
+        .allMatch(at -> at >= 0 && isJob(at + 1));
+  }
+
   /** The line above the job. Jobs of Ansible have its marker, and keep it. */
   private int marker(String name) {
     int marker = lines.indexOf(Bytes.line(MARKER + name));

@@ -60,6 +60,18 @@ final class MainPlaybook {
                 () ->
                     new ParameterException(
                         given.commandSpec().commandLine(),
-                        "Missing required parameter: 'PLAYBOOK'. This directory has no site.yml, so name a playbook")));
+                        "Missing required parameter: 'PLAYBOOK'. This directory has no site.yml, so "
+                            + remedy(environment))));
+  }
+
+  /** Settings and the inventory are read from the working directory only. */
+  private static String remedy(ProcessEnvironment environment) {
+    Path here = environment.workingDirectory().toAbsolutePath().normalize();
+    return ProjectSettings.directoryAround(here)
+        .filter(top -> !top.equals(here))
+        .map(
+            top ->
+                "run plumb in the project's directory, after \"cd " + here.relativize(top) + "\"")
+        .orElse("name a playbook");
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.cli.run;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.RunOptions;
@@ -126,6 +127,7 @@ public final class PlaybookListing {
     if (unknown.isEmpty()) {
       return List.of();
     }
+    Set<String> known = new TreeSet<>();
     for (Task task :
         playbooks.stream()
             .flatMap(playbook -> playbook.plays().stream())
@@ -136,17 +138,18 @@ public final class PlaybookListing {
           && options.tags().selects(task)) {
         return List.of();
       }
-      unknown.removeAll(task.inherited().tags());
-      task.inherited().includeTags().forEach(unknown::removeAll);
+      known.addAll(task.inherited().tags());
+      task.inherited().includeTags().forEach(known::addAll);
     }
+    unknown.removeAll(known);
     return unknown.stream()
         .map(
             tag ->
                 Diagnostic.warning(
                     "Unknown tag",
                     Place.NONE,
-                    "The tag \"%s\" selects no task. --list-tags prints the tags of the playbooks."
-                        .formatted(tag)))
+                    "The tag \"%s\" selects no task. --list-tags prints the tags of the playbooks.%s"
+                        .formatted(tag, DidYouMean.suggestion(tag, List.copyOf(known)))))
         .toList();
   }
 }

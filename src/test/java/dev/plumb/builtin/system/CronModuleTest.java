@@ -150,6 +150,20 @@ class CronModuleTest {
     }
 
     @Test
+    void warnsOfAJobThatAnsibleHasAddedAgain() {
+      String own = "#plumb: compact\n0 3 * * * x\n";
+
+      assertThat(
+              new CronModule()
+                  .warnings(cron.read(JOB), table(own + "#Ansible: compact\n0 4 * * * x\n")))
+          .hasSize(1);
+      assertThat(
+              new CronModule()
+                  .warnings(cron.read(JOB), table(own + "#Ansible: other\n0 4 * * * x\n")))
+          .isEmpty();
+    }
+
+    @Test
     void isBlockedWithoutCronOrUser() {
       cron.plan(JOB, new CronModule.State.NoCron())
           .isBlocked("Cron is not installed")
