@@ -73,14 +73,16 @@ public final class OutageCheck {
    * Compares the machines that some hosts have changed since their last comparison.
    *
    * @param isLast false for a machine on which a later play may still set up a new service
+   * @param isEnd whether the run ends now, perhaps just after the comparison of its last batch
    * @return the hosts that it has found at fault
    */
-  public Set<HostRun> compare(Collection<HostRun> hosts, Predicate<HostName> isLast, Play play) {
+  public Set<HostRun> compare(
+      Collection<HostRun> hosts, Predicate<HostName> isLast, boolean isEnd, Play play) {
     List<ChangedMachine> due =
         context.services().changedBy(hosts.stream().map(HostRun::name).toList()).stream()
             .filter(this::isDue)
             .toList();
-    if (due.isEmpty()) {
+    if (due.isEmpty() && isEnd) {
       return Set.of();
     }
     due.forEach(young::remove);
@@ -95,6 +97,10 @@ public final class OutageCheck {
     due.forEach(machine -> young.put(machine, isLast.test(machine.name())));
     Set<HostRun> blamed = new LinkedHashSet<>();
     all.forEach(machine -> blamed.addAll(publishNew(machine, play)));
+    due.stream()
+        .filter(machine -> hosts(machine.changers()).stream().noneMatch(HostRun::isFailed))
+        .flatMap(machine -> machine.unloadedEdits().stream())
+        .forEach(context.events()::warn);
     return blamed;
   }
 
@@ -138,6 +144,7 @@ public final class OutageCheck {
                       context.interruption()::isRequested,
                       failsHosts,
                       wait.apply(machine),
+                      context.applied().runId(),
                       doing -> context.events().publishBusy(machine.name(), doing));
               ChangedMachine.Result result = machine.compare(isLast.test(machine), waits);
               result.gap().ifPresent(context.events()::warn);

@@ -16,6 +16,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,15 +42,17 @@ final class LateDeaths {
   }
 
   /**
-   * @param lines each has a process and the name of a unit, or that of a container after a slash
+   * @param lines each has a process, the name of a unit or that of a container after a slash, and
+   *     the ID of a run
    */
   private static void name(EngineRun run, DriftTracker.Owner owner, List<String> lines) {
     TaskContext context = run.shared().tasks();
     HostName host = owner.session().target().orElseThrow().host();
-    List<String> titles =
-        lines.stream()
-            .map(line -> line.replaceFirst("^\\S* ", "").replaceFirst("^/", "container "))
-            .toList();
+    Map<String, String> runs = new HashMap<>();
+    lines.stream()
+        .map(line -> line.split(" ", 3))
+        .filter(words -> words.length == 3)
+        .forEach(words -> runs.put(words[1].replaceFirst("^/", "container "), words[2]));
     try {
       if (owner
               .session()
@@ -59,11 +62,15 @@ final class LateDeaths {
           now.services().values().stream()
               .filter(
                   each ->
-                      titles.contains(each.title())
+                      runs.containsKey(each.title())
                           && !run.outages().hasReported(host, each.title()))
               .filter(
                   each -> (each.isDead() && !each.endedCleanly()) || each.isUnsteady(now.time()))
-              .forEach(each -> context.events().warn(warning(host, each, context)));
+              .forEach(
+                  each ->
+                      context
+                          .events()
+                          .warn(warning(host, each, runs.getOrDefault(each.title(), ""), context)));
         }
         if (!context.mode().check()) {
           context.undo().endWith(owner, new Step.Run(ServiceCommands.forgetYoung(lines)));
@@ -74,9 +81,10 @@ final class LateDeaths {
     }
   }
 
-  private static Diagnostic warning(HostName host, ServiceStatus service, TaskContext context) {
+  private static Diagnostic warning(
+      HostName host, ServiceStatus service, String run, TaskContext context) {
     String text =
-        "%s on %s worked when an earlier apply last looked at it, and %s. If that apply is the cause, correct it or take it back. These are the runs:"
+        "%s on %s worked when an earlier apply last looked at it, and %s. If that apply is the cause, correct the project and apply again. With keep_undo, this takes it back:"
             .formatted(
                 service.title(),
                 host,
@@ -86,6 +94,8 @@ final class LateDeaths {
     return Diagnostic.warning(
         "Service went down",
         Place.NONE,
-        context.events().masked(Redaction.withoutControls(text)) + "\n    plumb undo --list");
+        context.events().masked(Redaction.withoutControls(text))
+            + "\n    "
+            + Redaction.withoutControls("plumb undo %s --limit %s".formatted(run, host)));
   }
 }

@@ -181,7 +181,7 @@ final class Protection {
     logIn(
         turn.finished().stream().filter(host -> !host.isFailed() || !options.isGuarded()).toList(),
         turn);
-    suspects.addAll(outages.compare(turn.hosts(), turn.isLast(), turn.play()));
+    suspects.addAll(outages.compare(turn.hosts(), turn.isLast(), turn.isEnd(), turn.play()));
     // What fails on one host may follow from an outage on another, so that is undone first.
     undo(failures.harmful(suspects), turn);
     suspects.addAll(askHealth(turn));

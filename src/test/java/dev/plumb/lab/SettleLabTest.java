@@ -20,6 +20,8 @@ class SettleLabTest {
   private static final String RESTART = "- service: {name: shop, state: restarted}\n";
   private static final String IN_SYNC = "- file: {path: /run/shop, state: directory}\n";
   private static final String NOTE = "cat /var/lib/plumb/young 2>/dev/null; true";
+  private static final String AGE =
+      "touch -hd '1 hour ago' /run/systemd/units/invocation:shop.service";
   private static final String DIE =
       "touch /run/shop/die; until systemctl -q is-failed shop; do sleep 0.1; done";
 
@@ -53,7 +55,7 @@ class SettleLabTest {
     for (String host : new String[] {"node1", HOST}) {
       output(
           host,
-          "systemctl stop shop; systemctl reset-failed; rm -rf /run/shop /run/systemd/system/shop.service /var/lib/plumb/young; systemctl daemon-reload");
+          "systemctl stop shop; systemctl reset-failed; rm -rf /run/shop /run/systemd/system/shop.service* /var/lib/plumb/young; systemctl daemon-reload");
     }
   }
 
@@ -64,7 +66,7 @@ class SettleLabTest {
   @Test
   void leavesALaterDeathToTheNextRun() {
     assertThat(apply(RESTART, "auto").out()).doesNotContain("Warning");
-    assertThat(output(HOST, NOTE)).endsWith(" shop.service");
+    String run = output(HOST, NOTE).replaceFirst("\\d+ shop.service ", "");
     assertThat(LabHosts.check(folder, HOST, IN_SYNC).endedWith(0).out())
         .doesNotContain("shop.service");
 
@@ -73,7 +75,8 @@ class SettleLabTest {
     String warning =
         "shop.service on node2 worked when an earlier apply last looked at it, and has failed";
     assertThat(LabHosts.check(folder, HOST, IN_SYNC).endedWith(0).out()).contains(warning);
-    assertThat(apply(IN_SYNC, "auto").out()).contains(warning);
+    assertThat(apply(IN_SYNC, "auto").out())
+        .contains(warning, "plumb undo " + run + " --limit node2");
     assertThat(output(HOST, NOTE)).isEmpty();
   }
 
@@ -133,8 +136,38 @@ class SettleLabTest {
   }
 
   @Test
+  void warnsOfAChangedUnitThatIsNotInEffect() {
+    output(HOST, "mkdir /run/systemd/system/shop.service.d; " + AGE);
+    String edit =
+        "- copy: {dest: /run/systemd/system/shop.service.d/a.conf, content: \"[Service]\\nNice=1\\n\"}\n";
+
+    assertThat(apply(edit, "0").out()).contains("Changed unit not in effect");
+    assertThat(apply(edit.replace("=1", "=2") + RESTART, "0").out()).doesNotContain("Warning");
+  }
+
+  @Test
+  void knowsAWorkerThatTheFirstListHasOnlyNamed() {
+    output(
+        HOST,
+        """
+        echo 'test -e /run/shop/jobs || until rm /run/shop/job; do sleep 0.1; done 2>/dev/null' >/run/shop/worker
+        printf '[Unit]\\nStartLimitIntervalSec=0\\n[Service]\\nRestart=always\\nRestartSec=1\\nExecStart=sh /run/shop/worker\\n' >/run/systemd/system/shop.service
+        systemctl daemon-reload; systemctl restart shop
+        for restarts in 1 2; do
+          touch /run/shop/job
+          until [ "$(systemctl show -P NRestarts -P SubState shop | xargs)" = "$restarts running" ]; do sleep 0.1; done
+        done
+        sleep 1
+        """
+            + AGE);
+
+    assertThat(apply("- shell: touch /run/shop/jobs; systemctl restart shop", "2").out())
+        .doesNotContain("Warning");
+  }
+
+  @Test
   void findsTheDeathOfAUnitThatTheFirstListHasOnlyNamed() {
-    output(HOST, "touch -hd '1 hour ago' /run/systemd/units/invocation:shop.service");
+    output(HOST, AGE);
 
     assertThat(apply("- shell: " + DIE, "auto").out())
         .contains("shop.service on node2 ran before the run, and has failed (exit status 7)");

@@ -515,6 +515,10 @@ public final class DriftTracker {
     return writer(owner).amend(lines, author());
   }
 
+  public String runId() {
+    return run.id();
+  }
+
   public boolean findsLeftovers() {
     return findsLeftovers;
   }

@@ -38,7 +38,10 @@ final class RecordReading {
     return linesAfter(DUE);
   }
 
-  /** Returns the process and the name of each young service of an earlier run that has ended. */
+  /**
+   * Returns the process, the name and the run of each young service of an earlier run that has
+   * ended.
+   */
   List<String> ended() {
     return linesAfter(ENDED);
   }

@@ -68,6 +68,9 @@ public final class ChangedMachine {
   /** The host's time until which a service deserves another look, because its wait ended early. */
   private long youngUntil;
 
+  /** The services that ran with an earlier version of their unit at the last comparison. */
+  private List<String> outdated = List.of();
+
   /** The titles of the services that ran at the last comparison. */
   private final Set<String> running = new HashSet<>();
 
@@ -201,6 +204,26 @@ public final class ChangedMachine {
     return before != null && effects.size() > compared;
   }
 
+  /** Returns a warning for each running service whose unit the run has changed without effect. */
+  public synchronized List<Diagnostic> unloadedEdits() {
+    return outdated.stream()
+        .flatMap(
+            unit ->
+                effects.stream()
+                    .filter(each -> !each.isHidden() && each.editedUnits().contains(unit))
+                    .limit(1)
+                    .map(each -> unloaded(unit, each.place())))
+        .toList();
+  }
+
+  private Diagnostic unloaded(String unit, Place task) {
+    return Diagnostic.warning(
+        "Changed unit not in effect",
+        task.withoutText(),
+        "%s on %s still runs with its former settings, so a mistake would show only after a later restart. To use the new ones now, notify a handler that restarts it."
+            .formatted(unit, name));
+  }
+
   /** Returns whether the last comparison came before a service had had its whole time to die. */
   public synchronized boolean isYoung() {
     return before != null && youngUntil > 0;
@@ -210,6 +233,7 @@ public final class ChangedMachine {
    * What a comparison needs of the run.
    *
    * @param isGuarded whether an outage fails the host, which is worth a longer wait
+   * @param run its ID
    * @param announce gets what the comparison is doing
    */
   public record Waits(
@@ -217,6 +241,7 @@ public final class ChangedMachine {
       BooleanSupplier isInterrupted,
       boolean isGuarded,
       Settle settle,
+      String run,
       Consumer<String> announce) {}
 
   /**
@@ -255,7 +280,15 @@ public final class ChangedMachine {
 
   private Result compare(ServiceList first, RunAs as, boolean isLast, Waits waits) {
     Probe<Optional<ServiceList>> probe =
-        Probe.output(ServiceCommands.compare(first, orders, waits.settle()))
+        Probe.output(
+                ServiceCommands.compare(
+                    first,
+                    orders,
+                    effects.stream()
+                        .flatMap(each -> each.editedUnits().stream())
+                        .collect(Collectors.toSet()),
+                    waits.settle(),
+                    waits.run()))
             .map(ServiceList::parse);
     announce(
         first.services().values().stream()
@@ -297,6 +330,13 @@ public final class ChangedMachine {
                 });
         if (!first.isOfUsers()) {
           before = first.describedBy(now);
+          outdated =
+              isLast && !isUndone
+                  ? now.services().values().stream()
+                      .filter(ServiceStatus::isOutdated)
+                      .map(ServiceStatus::title)
+                      .toList()
+                  : List.of();
           youngUntil =
               now.isEarly()
                   ? now.time() + waits.settle().time().toSeconds()

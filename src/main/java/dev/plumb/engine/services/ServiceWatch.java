@@ -88,6 +88,7 @@ public final class ServiceWatch {
                       "",
                       List.of(),
                       List.of(),
+                      Set.of(),
                       Set.of()),
                   session);
               byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(machine);

@@ -5,6 +5,7 @@ import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.internal.ManagesUnits;
 import dev.plumb.module.outage.ServiceCommands;
 import dev.plumb.module.outage.ServiceOrder;
@@ -17,6 +18,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What the steps of a call ask of services, and which they mention.
@@ -25,6 +29,7 @@ import java.util.Set;
  * @param marker of the handler that has made the call; empty for a task
  * @param notified the markers of the handlers that it notifies
  * @param mentioned the parts of its paths and the names of its resources
+ * @param editedUnits the services whose files or drop-ins it changes
  */
 record TaskEffect(
     HostName host,
@@ -36,7 +41,12 @@ record TaskEffect(
     String marker,
     List<String> notified,
     List<ServiceOrder> orders,
-    Set<String> mentioned) {
+    Set<String> mentioned,
+    Set<String> editedUnits) {
+
+  private static final Pattern UNIT_FILE =
+      Pattern.compile(
+          "(?:/etc|/run|(?:/usr)?/lib)/systemd/system/([^/]+\\.service)(?:\\.d/[^/]+\\.conf)?");
 
   static TaskEffect of(
       HostName host, ModuleCall<?, ?> call, List<Step> steps, List<String> notified) {
@@ -64,7 +74,13 @@ record TaskEffect(
         call.instance().isHandler() ? HandlerMarkers.name(task) : "",
         notified,
         orders,
-        mentioned);
+        mentioned,
+        footprint.paths().stream()
+            .filter(PathUse::changes)
+            .map(use -> UNIT_FILE.matcher(use.path().value()))
+            .filter(Matcher::matches)
+            .map(file -> file.group(1))
+            .collect(Collectors.toSet()));
   }
 
   /** Returns whether a call of a module is for the units of its user. */

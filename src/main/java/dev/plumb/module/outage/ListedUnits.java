@@ -96,6 +96,8 @@ final class ListedUnits {
     if (output.note(name, "ended").isPresent()) {
       traits.add(Trait.CYCLING);
     }
+    output.note(name, "cycled").ifPresent(_ -> traits.add(Trait.CYCLED));
+    output.note(name, "unread").ifPresent(_ -> traits.add(Trait.OUTDATED));
     Optional<String> reload = output.note(name, "reload");
     reload.ifPresent(_ -> traits.add(Trait.RELOADS_LATER));
     services.put(name, unit.service(user, traits, reload.orElse("").strip()));
@@ -184,6 +186,8 @@ final class ListedUnits {
               isOnBus || !get("TriggeredBy").isEmpty(),
               Trait.ENABLED,
               isEnabled(),
+              Trait.OUTDATED,
+              get("NeedDaemonReload").equals("yes"),
               Trait.TRANSIENT,
               get("Transient").equals("yes"),
               Trait.UNTRIED,

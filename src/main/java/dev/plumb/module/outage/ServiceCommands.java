@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The commands that list the services of a host, read a log, and start one. None of them fails. */
@@ -77,8 +78,12 @@ public final class ServiceCommands {
 
   /**
    * Returns the command that lists again, once the services that were started since are old enough.
+   *
+   * @param edited the units whose files the run has changed
+   * @param run its ID, for the note of young services
    */
-  public static Command compare(ServiceList first, List<ServiceOrder> orders, Settle settle) {
+  public static Command compare(
+      ServiceList first, List<ServiceOrder> orders, Set<String> edited, Settle settle, String run) {
     List<String> containers = new ArrayList<>();
     List<String> reloaded = new ArrayList<>();
     List<String> units = new ArrayList<>();
@@ -98,8 +103,8 @@ public final class ServiceCommands {
     Map<String, String> settings = new TreeMap<>(first.isOfUsers() ? OF_USERS : testing(reloaded));
     settings.put("PLUMB_SETTLE", Long.toString(settle.time().toMillis() / 10));
     if (!first.isOfUsers()) {
-      settings.putAll(described(first, orders));
-      settings.putAll(settle.endsWithEvidence() ? evidence(first) : Map.of());
+      settings.putAll(described(first, orders, edited));
+      settings.putAll(settle.endsWithEvidence() ? evidence(first, run) : Map.of());
     }
     return COMPARE
         .command(units.toArray(String[]::new))
@@ -109,12 +114,16 @@ public final class ServiceCommands {
   }
 
   /** The second list describes what the first has, and what a task names. */
-  private static Map<String, String> described(ServiceList first, List<ServiceOrder> orders) {
+  private static Map<String, String> described(
+      ServiceList first, List<ServiceOrder> orders, Set<String> edited) {
     List<String> names =
         first.services().values().stream()
             .filter(each -> each.kind() == Kind.UNIT && each.name().endsWith(".service"))
             .filter(
-                each -> each.changed() > 0 || orders.stream().anyMatch(order -> order.names(each)))
+                each ->
+                    each.changed() > 0
+                        || edited.contains(each.name())
+                        || orders.stream().anyMatch(order -> order.names(each)))
             .map(ServiceStatus::name)
             .toList();
     return names.size() > MAX_LISTED
@@ -127,7 +136,7 @@ public final class ServiceCommands {
   }
 
   /** A service that has died before may show that it works each time, and then die again. */
-  private static Map<String, String> evidence(ServiceList first) {
+  private static Map<String, String> evidence(ServiceList first, String run) {
     List<String> doubted =
         first.services().values().stream()
             .filter(each -> each.isDead() || each.isUnsteady(first.time()))
@@ -136,9 +145,14 @@ public final class ServiceCommands {
     return doubted.size() > MAX_LISTED || first.ports().size() > MAX_LISTED
         ? Map.of()
         : Map.of(
-            "PLUMB_EVIDENCE", "yes",
-            "PLUMB_DOUBTED", String.join("\n", doubted),
-            "PLUMB_PORTS", String.join("\n", first.ports()));
+            "PLUMB_EVIDENCE",
+            "yes",
+            "PLUMB_RUN",
+            run,
+            "PLUMB_DOUBTED",
+            String.join("\n", doubted),
+            "PLUMB_PORTS",
+            String.join("\n", first.ports()));
   }
 
   private static Map<String, String> testing(List<String> containers) {

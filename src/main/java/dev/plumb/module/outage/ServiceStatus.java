@@ -67,6 +67,10 @@ public record ServiceStatus(
     TIMED,
     /** It was restarted automatically, after a normal end. */
     CYCLING,
+    /** The same was true before the run. */
+    CYCLED,
+    /** systemd has not read the present version of its files. */
+    OUTDATED,
     /** Its daemon is known to show a rejected reload only a moment later. */
     RELOADS_LATER,
     /** A timer, a socket, a path or the bus starts it. */
@@ -120,6 +124,9 @@ public record ServiceStatus(
     Set<Trait> lasting = new HashSet<>(later.traits);
     // The first list describes each unit that a timer has started.
     lasting.removeIf(each -> each == Trait.TIMED || (each == Trait.CYCLING && !isSameProcess));
+    if (later.is(Trait.CYCLED)) {
+      lasting.add(Trait.CYCLING);
+    }
     return new ServiceStatus(
         kind,
         name,
@@ -169,6 +176,11 @@ public record ServiceStatus(
     return (state == State.FAILED || state == State.RESTARTING)
         && !is(Trait.ONE_SHOT)
         && !is(Trait.TIMED);
+  }
+
+  /** Returns whether it runs with an earlier version of its unit. */
+  public boolean isOutdated() {
+    return state == State.RUNNING && is(Trait.OUTDATED);
   }
 
   public boolean isUp() {

@@ -15,7 +15,11 @@ if [ -n "$early" ]; then
   # The next run looks for these processes.
   (
 # include engine/drift/record-directory.sh
-    [ -O "$d" ] && [ ! -h "$d" ] && rm -f "$d/young" && umask 077 && set -C && printf %s "$early" >"$d/young"
+    { [ -O "$d" ] && [ ! -h "$d" ]; } || exit
+    [ ! -O "$d/young" ] || while IFS=' ' read -r process name run; do
+      case $early in *" $name "*) ;; *) early="$early$process $name $run$IFS" ;; esac
+    done <"$d/young"
+    rm -f "$d/young" && umask 077 && set -C && printf %s "$early" >"$d/young"
   ) 2>/dev/null
 fi
 # Only docker's events tell a container that was stopped from one that has crashed.

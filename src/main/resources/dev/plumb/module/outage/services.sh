@@ -32,7 +32,7 @@ units() {
   without_unchanged
   [ -n "$names" ] || return 0
   # shellcheck disable=SC2086 # one name on each line
-  shown=$(manager show -p Id,Names,LoadState,ActiveState,SubState,UnitFileState,Transient,Job,Type,BusName,Result,ReloadResult,NRestarts,MainPID,TriggeredBy,PartOf,BindsTo,Requires,ExecMainCode,ExecMainStatus,ExecMainStartTimestamp,StateChangeTimestamp,StateChangeTimestampMonotonic,ConditionTimestamp,Accept,TimersCalendar,TimersMonotonic -- $names) || echo '@unread systemd'
+  shown=$(manager show -p Id,Names,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,DropInPaths,Transient,Job,Type,BusName,Result,ReloadResult,NRestarts,MainPID,TriggeredBy,PartOf,BindsTo,Requires,ExecMainCode,ExecMainStatus,ExecMainStartTimestamp,StateChangeTimestamp,StateChangeTimestampMonotonic,ConditionTimestamp,Accept,TimersCalendar,TimersMonotonic -- $names) || echo '@unread systemd'
   printf '%s\n' "$shown" @notes
   # A service's own properties come before its Id.
   main='' restarts=0
@@ -40,20 +40,36 @@ units() {
     case $line in
       MainPID=*) main=${line#*=} ;;
       NRestarts=*) restarts=${line#*=} ;;
+      Id=*.socket | Id=*.timer) unit=${line#*=} ;;
       Id=*.service)
-        [ "$restarts" = 0 ] || last_end "${line#*=}"
-        rejection "${line#*=}" "$main"
+        unit=${line#*=}
+        [ "$restarts" = 0 ] || { last_end ended; former_end; }
+        rejection "$unit" "$main"
         main='' restarts=0 ;;
+      SubState=auto-restart*) former_end ;;
+      DropInPaths=*) unread_drop_ins "$line " ;;
     esac
   done
 }
+# NeedDaemonReload misses a new directory of drop-ins.
+unread_drop_ins() {
+  set +f
+  for file in "/etc/systemd/system/$unit.d"/*.conf "/run/systemd/system/$unit.d"/*.conf; do
+    case $1 in *"/${file##*/} "*) ;; *) [ ! -s "$file" ] || echo "$unit unread drop-in" ;; esac
+  done
+  set -f
+}
 # A running unit has forgotten how it last ended. The IDs are those of "scheduled restart" and "failed with result".
 last_end() {
-  case $(journalctl --quiet --lines=2 --output=export --output-fields=MESSAGE_ID "${uid:+USER_}UNIT=$1" MESSAGE_ID=5eb03494b6584870a536b337290809b3 MESSAGE_ID=d9b373ed55a64feb8242e02dbe79a49c) in
+  note=$1
+  shift
+  case $(journalctl --quiet --lines=2 "$@" --output=export --output-fields=MESSAGE_ID "${uid:+USER_}UNIT=$unit" MESSAGE_ID=5eb03494b6584870a536b337290809b3 MESSAGE_ID=d9b373ed55a64feb8242e02dbe79a49c) in
     '' | *=d9b373ed55a64feb8242e02dbe79a49c*) ;;
-    *) echo "$1 ended 0" ;;
+    *) echo "$unit $note 0" ;;
   esac
 }
+# The first list may only have named the unit.
+former_end() { [ -z "$since" ] || last_end cycled --reverse --until "@$since"; }
 # Prints the process of a dockerd that runs. A request would start a stopped one through its socket.
 dockerd_process() {
   if read -r pid </var/run/docker.pid && [ -n "$pid" ] && [ -d "/proc/$pid" ]; then

@@ -110,7 +110,7 @@ find_young() {
     young="$young$exact ${rest#* }$IFS"
   done
 }
-# Sets $early to the name and the process of each daemon that has not had its whole time.
+# Sets $early to the process, the name and PLUMB_RUN for each daemon that has not had its whole time.
 settle() {
   find_young "$@"
   early='' working=''
@@ -126,7 +126,7 @@ settle() {
     until has_died; do
       clock
       [ $((now - begin)) -lt "$PLUMB_SETTLE" ] || break
-      [ $((now - ${entry%% *})) -lt 100 ] || { early="$early$main $name$IFS"; break; }
+      [ $((now - ${entry%% *})) -lt 100 ] || { early="$early$main $name $PLUMB_RUN$IFS"; break; }
       doze
     done
   done
