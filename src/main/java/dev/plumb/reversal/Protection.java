@@ -3,6 +3,7 @@ package dev.plumb.reversal;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.LateDeaths;
 import dev.plumb.engine.OutageCheck;
 import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.RecordOptions;

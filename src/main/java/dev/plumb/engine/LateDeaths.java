@@ -1,8 +1,7 @@
-package dev.plumb.reversal;
+package dev.plumb.engine;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.task.HostRun;
@@ -22,11 +21,11 @@ import java.util.Map;
 import java.util.Set;
 
 /** The services that had shown an earlier apply that they work, and died after its last look. */
-final class LateDeaths {
+public final class LateDeaths {
   private LateDeaths() {}
 
   /** Warns of those that are still down. It costs a request only if such a process has ended. */
-  static void name(EngineRun run) {
+  public static void name(EngineRun run) {
     TaskContext context = run.shared().tasks();
     List<HostRun> reachable =
         run.shared().hosts().all().stream().filter(host -> !host.isUnreachable()).toList();
