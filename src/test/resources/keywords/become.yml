@@ -5,7 +5,7 @@
       become_user: no-such-user-here
 # It says:
 # Play "a" on a
-# denied       a  command  [command playbook.yml:3:7]
+# unreachable  a  command  [command playbook.yml:3:7]
 #
 # Error: Privilege escalation failed
 #

@@ -8,7 +8,7 @@
     - debug: {msg: "${(who.rc == 0)?then('somebody', 'nobody')}"}
 # It says:
 # Play "a" on a
-# denied       a  command  [command playbook.yml:3:7]
+# unreachable  a  command  [command playbook.yml:3:7]
 #
 # Error: Privilege escalation failed
 #

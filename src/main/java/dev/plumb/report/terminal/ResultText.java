@@ -49,17 +49,8 @@ final class ResultText {
     return switch (result.status()) {
       case CHANGED -> check ? "would change" : "changed";
       case FAILED -> result.ignored() ? result.excuse().toString() : "failed";
-      case UNREACHABLE -> isDenied(result) ? "denied" : result.status().toString();
-      case OK, UNKNOWN, SKIPPED, REFUSED, LOCKED -> result.status().toString();
+      case OK, UNKNOWN, SKIPPED, REFUSED, UNREACHABLE, LOCKED -> result.status().toString();
     };
-  }
-
-  /** The host has answered, although the task counts as unreachable. */
-  private static boolean isDenied(TaskResult result) {
-    return result
-        .problem()
-        .filter(each -> each.summary().equals("Privilege escalation failed"))
-        .isPresent();
   }
 
   /** Returns whether nothing ever had a value, and no diff was requested. */
