@@ -45,19 +45,7 @@ final class IncludeConditions {
       HostVars host,
       Templates templates,
       HostScope scope) {
-    return holds(
-        condition, instance, host, scope, () -> templates.holds(condition.expression(), scope));
-  }
-
-  /**
-   * @param holds evaluates the expression in this scope
-   */
-  static boolean holds(
-      WhenCondition condition,
-      TaskInstance instance,
-      HostVars host,
-      HostScope scope,
-      BooleanSupplier holds) {
+    BooleanSupplier holds = () -> templates.holds(condition.expression(), scope);
     return host.decision(condition)
         .or(() -> condition.include().map(include -> scope.as(instance.in(include), holds)))
         .orElseGet(holds::getAsBoolean);

@@ -64,7 +64,6 @@ public final class Preparer {
   private final ProbeOptions probes;
   private final boolean predicts;
   private final boolean repairs;
-  private final ConditionCache conditions;
 
   /**
    * @param predicts whether changes must be known before they are made: in a check, or with a guard
@@ -93,7 +92,6 @@ public final class Preparer {
     this.connection = connection;
     this.inputs = new RunInputs(run, files);
     this.tags = tags;
-    this.conditions = new ConditionCache(run, templates);
   }
 
   public HiddenArguments hiddenArguments() {
@@ -575,8 +573,7 @@ public final class Preparer {
       Optional<UnknownValueException> unknown = Optional.empty();
       for (WhenCondition condition : task.inherited().when()) {
         try {
-          if (!IncludeConditions.holds(
-              condition, instance, host, scope, () -> holds(condition, scope))) {
+          if (!IncludeConditions.holds(condition, instance, host, templates, scope)) {
             return Optional.of(
                 new PreparedTask.Item.Skipped(
                     item, "the condition " + condition + " does not hold"));
@@ -593,12 +590,6 @@ public final class Preparer {
       return unknown
           .filter(_ -> !assumesConditions)
           .map(e -> new PreparedTask.Item.Deferred(item, reason(e)));
-    }
-
-    private boolean holds(WhenCondition condition, HostScope scope) {
-      return looksAhead()
-          ? conditions.holds(condition.expression(), host, scope)
-          : templates.holds(condition.expression(), scope);
     }
 
     private void trackUse(HostScope scope) {
