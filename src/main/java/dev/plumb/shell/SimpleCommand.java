@@ -46,6 +46,22 @@ public record SimpleCommand(List<String> words) {
     return commands.stream().filter(words -> !words.isEmpty()).map(SimpleCommand::new).toList();
   }
 
+  /**
+   * Returns whether a word of {@link #in} may contain one of some texts, which have no blanks,
+   * quotes or backslashes. Unlike reading the commands, this is cheap for a long script.
+   */
+  public static boolean mayContain(List<String> arguments, List<String> texts) {
+    for (String argument : arguments) {
+      String bare = argument.replace("\\", "").replace("\n", "").replace("'", "").replace("\"", "");
+      for (String text : texts) {
+        if (bare.contains(text)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   /** Returns the name of the program, without its directory and what only starts it. */
   public Optional<String> program() {
     for (int i = 0; i < words.size(); i++) {

@@ -64,6 +64,26 @@ class SimpleCommandTest {
   }
 
   @Test
+  void rulesOutATextOnlyIfNoWordHasIt() {
+    Random random = new Random(1);
+    int hidden = 0;
+    for (int i = 0; i < 20_000; i++) {
+      String line =
+          random
+              .ints(8, 0, 14)
+              .mapToObj("aabb '\"\\`$(;#\n"::charAt)
+              .map(String::valueOf)
+              .collect(Collectors.joining());
+      if (read("true; " + line).stream().anyMatch(each -> each.words().toString().contains("ab"))) {
+        assertThat(SimpleCommand.mayContain(List.of(line), List.of("ab"))).as(line).isTrue();
+        hidden += line.contains("ab") ? 0 : 1;
+      }
+    }
+    assertThat(hidden).as("lines in which quotes divide the text").isGreaterThan(100);
+    assertThat(SimpleCommand.mayContain(List.of("a; b", "'a' b"), List.of("ab"))).isFalse();
+  }
+
+  @Test
   void readsLongAndMalformedLines() {
     assertThat(read("a \"" + "b\\c".repeat(100_000) + "\" " + "(".repeat(100_000))).hasSize(1);
     Random random = new Random(1);

@@ -46,6 +46,10 @@ public final class LoginFiles {
   private static final Pattern NAMED_ACCOUNT =
       Pattern.compile("\\b(chpasswd|chage|deluser|(?<!getent )passwd)\\b");
 
+  /** Each match of these two patterns contains one of them. */
+  private static final List<String> ACCOUNT_PARTS =
+      List.of("passwd", "group", "shadow", "chage", "deluser");
+
   private static final ShellScript SAVE = ShellScript.of(LoginFiles.class, "login-files-save.sh");
 
   private static final ShellScript RESTORE =
@@ -55,7 +59,7 @@ public final class LoginFiles {
 
   /** Returns whether a step may change them, as far as its words show. */
   public static boolean mayChange(Step step) {
-    return words(step).stream().anyMatch(word -> NAMES.stream().anyMatch(word::contains));
+    return words(step, NAMES).stream().anyMatch(word -> NAMES.stream().anyMatch(word::contains));
   }
 
   /** Returns whether a step may change them, or the way by which the login became its user. */
@@ -70,36 +74,41 @@ public final class LoginFiles {
   }
 
   private static boolean mayChangeWayToRoot(Step step, Target target) {
-    List<String> words = words(step);
     List<String> rules = rules(target.become());
+    List<String> words =
+        words(step, Stream.concat(ACCOUNT_PARTS.stream(), rules.stream()).toList());
     return words.stream()
         .anyMatch(
             word ->
                 ANY_ACCOUNT.matcher(word).find()
                     || rules.stream().anyMatch(word::contains)
-                    || (NAMED_ACCOUNT.matcher(word).find() && namesLogin(step, target)));
+                    || (NAMED_ACCOUNT.matcher(word).find() && namesLogin(step, words, target)));
   }
 
   /** Only ssh may know the name of the user. */
-  private static boolean namesLogin(Step step, Target target) {
+  private static boolean namesLogin(Step step, List<String> words, Target target) {
     String text =
-        String.join(" ", words(step))
+        String.join(" ", words)
             + (step instanceof Step.Run(Command command) ? " " + command.input().utf8() : "");
     return target.login().user().map(text::contains).orElse(true)
         || (target.become().mayAsk() && text.contains("root"));
   }
 
-  private static List<String> words(Step step) {
+  /** Returns the words of a step, unless none of them can contain what is sought. */
+  private static List<String> words(Step step, List<String> sought) {
     return switch (step) {
       case Step.Write write -> List.of(write.path().value());
-      case Step.Run(Command command) -> texts(command);
-      case Step.Pipe(Command command, _) -> texts(command);
+      case Step.Run(Command command) -> texts(command, sought);
+      case Step.Pipe(Command command, _) -> texts(command, sought);
       default -> List.of();
     };
   }
 
   /** Returns the words as they are, and each command in them without its quotes. */
-  private static List<String> texts(Command command) {
+  private static List<String> texts(Command command, List<String> sought) {
+    if (!SimpleCommand.mayContain(command.words(), sought)) {
+      return List.of();
+    }
     return Stream.concat(
             command.words().stream(),
             SimpleCommand.in(command.words()).stream().map(each -> String.join(" ", each.words())))
