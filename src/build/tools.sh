@@ -29,7 +29,7 @@ for shell in busybox fish ksh mksh tcsh zsh; do need $shell $shell; done
 need ansible-vault ansible-core
 /usr/bin/python3 -c 'import yaml' 2>/dev/null || missing+=(python3-yaml)
 if [[ $1 == all ]]; then
-  for program in shellcheck mypy nats-server socat; do need $program $program; done
+  for program in shellcheck mypy nats-server socat strace; do need $program $program; done
 fi
 # For the lab's tests, which are skipped where it cannot run.
 if lab/requirements 2>/dev/null; then

@@ -7,3 +7,5 @@ d=/var/lib/plumb
   while [ ! -e "$_parent" ] && [ "$_parent" != "${_parent%/*}" ]; do _parent=${_parent%/*}; done
   [ -O "$d" ] || [ -w "${_parent:-/}" ] || [ -h "$_spare" ] || { [ -e "$_spare" ] && [ ! -O "$_spare" ]; } || d=$_spare
 }
+# The host of a training run is the control machine, whose own state must stay as it is.
+d=${PLUMB_TRAINING_RECORD:-$d}

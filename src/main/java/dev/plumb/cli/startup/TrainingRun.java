@@ -9,14 +9,16 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Checks a sample playbook over real SSH connections to a {@link TrainingSshServer}, in a temporary
- * directory. Classes and lambdas that it does not use are missing in the cache.
+ * Checks and applies sample playbooks over real SSH connections to a {@link TrainingSshServer}, in
+ * a temporary directory. Classes and lambdas that it does not use are missing in the cache.
  *
  * <p>Must not fail because of something that the control machine lacks: the cache then has less and
  * plumb starts slower.
@@ -27,10 +29,13 @@ final class TrainingRun {
       List.of(
           "site.yml",
           "site.ftl",
+          "changes.yml",
           "hosts.yml",
           "group_vars/all.yml",
           "bin/iptables-save",
+          "bin/record.services",
           "bin/systemctl",
+          "ansible/changes.yml",
           "ansible/ansible.cfg",
           "ansible/hosts.yml",
           "ansible/site.yml",
@@ -79,6 +84,7 @@ final class TrainingRun {
         } else {
           train(plumb, environment, ssh);
         }
+        trainChanges(plumb, environment, ssh, ansible);
       }
     } finally {
       PrivateFiles.delete(folder);
@@ -113,6 +119,29 @@ final class TrainingRun {
     plumb.run(environment, "apply", "--ansible", site, "-i", hosts, "-e", ssh, "--tags", "in_sync");
     // The second check sends the questions of the first one ahead.
     plumb.run(environment, "check", "--ansible", site, "-i", hosts, "-e", ssh);
+  }
+
+  /** The first apply creates files, and the second replaces one. */
+  private static void trainChanges(
+      TrainCommand.Runner plumb, ProcessEnvironment environment, String ssh, boolean ansible) {
+    Path folder = environment.workingDirectory();
+    List<String> apply =
+        new ArrayList<>(ansible ? List.of("apply", "--ansible") : List.of("apply"));
+    apply.addAll(
+        List.of(
+            folder.resolve("changes.yml").toString(),
+            "-i",
+            folder.resolve("hosts.yml").toString(),
+            "--settle=auto",
+            "-e",
+            ssh,
+            "-e"));
+    for (String release : List.of("release=first", "release=second")) {
+      var _ =
+          plumb.run(
+              environment,
+              Stream.concat(apply.stream(), Stream.of(release)).toArray(String[]::new));
+    }
   }
 
   /** A run that was cut short would leave a cache with few classes, and slow starts. */

@@ -1,7 +1,5 @@
 # Sets d to the directory of the record.
 # include remote/state-folder.sh
-# The host of a training run is the control machine, whose own record must stay as it is.
-d=${PLUMB_TRAINING_RECORD:-$d}
 # The file of format 1 holds this line without a line ending. An older plumb takes it for
 # incomplete and repairs nothing, but still appends to it when it applies.
 stub='format 2 is in the file managed'

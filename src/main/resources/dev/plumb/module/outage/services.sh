@@ -115,6 +115,7 @@ users() {
   done
 }
 services() {
+  [ -z "$PLUMB_TRAINING_RECORD" ] || { cat "$PLUMB_TRAINING_RECORD.services"; return; }
   [ -d /run/systemd/system ] || [ -S /var/run/docker.sock ] || return 0
   read -r boot </proc/sys/kernel/random/boot_id
   listed=$(date +%s)

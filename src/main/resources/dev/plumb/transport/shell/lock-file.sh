@@ -6,3 +6,4 @@ if [ -w /run ]; then :; else
   read -r _word </proc/sys/kernel/hostname;
   _lock=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/lock.$_word;
 fi;
+[ -z "$PLUMB_TRAINING_RECORD" ] || _lock=$PLUMB_TRAINING_RECORD.lock;

@@ -2,6 +2,7 @@ package dev.plumb.cli.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.transport.ssh.OpenSshServer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -107,6 +108,44 @@ class StartupCountsLabTest {
         .contains(
             "net.schmizz.sshj.SSHClient " + FROM_THE_CACHE,
             "dev.plumb.engine.PlayRun " + FROM_THE_CACHE);
+  }
+
+  @Test
+  void takesTheClassesOfAChangeFromTheCache() throws Exception {
+    Files.delete(folder.resolve("app/conf"));
+    Files.delete(folder.resolve("app/host"));
+
+    assertThat(apply("-XX:AOTMode=on"))
+        .filteredOn(line -> line.matches("dev.plumb.(engine.(lookahead|services)|module.outage).*"))
+        .hasSizeGreaterThan(100)
+        .filteredOn(line -> !line.endsWith(FROM_THE_CACHE))
+        .hasSizeLessThan(20);
+  }
+
+  @Test
+  void leavesTheStateOfTheControlMachineAloneInTheTraining() throws Exception {
+    Needs.programs("strace");
+    Path calls = folder.resolve("calls");
+
+    Process training =
+        new ProcessBuilder(
+                "strace",
+                "-f",
+                "--seccomp-bpf",
+                "-e",
+                "trace=openat,mkdir",
+                "-o",
+                "" + calls,
+                "./plumb",
+                "train")
+            .inheritIO()
+            .start();
+
+    assertThat(training.waitFor()).isZero();
+    assertThat(Files.readAllLines(calls))
+        .filteredOn(call -> call.contains("O_CREAT") || call.contains(" mkdir("))
+        .anyMatch(call -> call.contains("/record.lock"))
+        .noneMatch(call -> call.matches(".*(/var/lib|/run|/state)/plumb.*"));
   }
 
   @Test

@@ -1,0 +1,19 @@
+# ../changes.yml as Ansible content.
+- name: Training
+  hosts: all
+  gather_facts: false
+  vars:
+    own: "{{ folder }}/{{ inventory_hostname }}"
+  tasks:
+    - file: {path: "{{ own }}/{{ item }}", state: directory, mode: "0755"}
+      loop: [a, b]
+    - copy: {dest: "{{ own }}/{{ item }}/text", content: "{{ item }}\n", mode: "0644"}
+      loop: [a, b]
+    - lineinfile: {path: "{{ own }}/a/lines", line: "{{ item }}", create: true}
+      loop: [a, b]
+    - copy: {dest: "{{ own }}/release", content: "{{ release }}\n", mode: "0644"}
+      notify: restart
+    - command: "true"
+  handlers:
+    - name: restart
+      service: {name: plumb-training, state: restarted}
