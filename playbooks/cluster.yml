@@ -15,6 +15,7 @@
 
 - import_playbook: stack.yml
 - import_playbook: ports.yml
+- import_playbook: packages.yml
 - import_playbook: notebook-files.yml
 - import_playbook: secrets.yml
 - import_playbook: backup-schedule.yml

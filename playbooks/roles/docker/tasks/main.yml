@@ -10,6 +10,8 @@
     name: ${docker_packages}
     update_cache: true
     install_recommends: false
+    # A dockerd that runs without its settings would need a restart, one host at a time. The daemons of other packages have no task that starts them.
+    policy_rc_d: ${(docker_packages?join(" ") == "docker.io")?then(101, omit)}
 
 - import_tasks: repair_files.yml
 

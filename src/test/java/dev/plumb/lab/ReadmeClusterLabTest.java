@@ -46,6 +46,17 @@ class ReadmeClusterLabTest {
   }
 
   @Test
+  void installsThreeTimesAndStartsDockerdOnce() {
+    assertThat(
+            LabHosts.output(
+                "node1", "grep -c '^Commandline: .* install --' /var/log/apt/history.log"))
+        .as("etcd, docker and the rest")
+        .isEqualTo("3");
+    assertThat(LabHosts.output("node1", "journalctl -u docker.service | grep -c 'Starting docker'"))
+        .isEqualTo("1");
+  }
+
+  @Test
   void hasACleanCheckThatCostsNoMoreThanRecorded() {
     assertThat(plumb("up", "--lab", "-C").endedWith(0).out()).doesNotContain("Cluster at risk");
     // That check has filled the cache of questions.
