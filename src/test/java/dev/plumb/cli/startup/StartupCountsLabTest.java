@@ -133,7 +133,7 @@ class StartupCountsLabTest {
                 "-f",
                 "--seccomp-bpf",
                 "-e",
-                "trace=openat,mkdir",
+                "trace=openat,mkdir,execve",
                 "-o",
                 "" + calls,
                 "./plumb",
@@ -143,6 +143,8 @@ class StartupCountsLabTest {
 
     assertThat(training.waitFor()).isZero();
     assertThat(Files.readAllLines(calls))
+        .as("only a failed restart reads the journal")
+        .noneMatch(call -> call.contains("/journalctl\""))
         .filteredOn(call -> call.contains("O_CREAT") || call.contains(" mkdir("))
         .anyMatch(call -> call.contains("/record.lock"))
         .noneMatch(call -> call.matches(".*(/var/lib|/run|/state)/plumb.*"));

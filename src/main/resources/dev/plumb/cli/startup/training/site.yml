@@ -4,9 +4,12 @@
   vars:
     peers: "${groups.all?join(',')}"
   tasks:
+    # Tasks with the tag in_sync are applied, so they must stay in the run's directory.
     - name: folder
-      file: {path: /, state: directory, owner: root, mode: "0755"}
+      file: {path: "${folder}", state: directory, mode: "0700"}
       tags: in_sync
+    - name: folder with an owner
+      file: {path: /, state: directory, owner: root, mode: "0755"}
     - name: folder that is not there
       file:
         path: "${folder}/new"
