@@ -48,7 +48,7 @@ public final class LoginFiles {
 
   /** Each match of these two patterns contains one of them. */
   private static final List<String> ACCOUNT_PARTS =
-      List.of("passwd", "group", "shadow", "chage", "deluser");
+      List.of("passwd", "groupdel", "delgroup", "groupm", "/group", "/shadow", "chage", "deluser");
 
   private static final ShellScript SAVE = ShellScript.of(LoginFiles.class, "login-files-save.sh");
 
