@@ -10,8 +10,10 @@
     name: ${docker_packages}
     update_cache: true
     install_recommends: false
-    # A dockerd that runs without its settings would need a restart, one host at a time. The daemons of other packages have no task that starts them.
-    policy_rc_d: ${(docker_packages?join(" ") == "docker.io")?then(101, omit)}
+    # A dockerd that runs without its settings needs a restart, one host at a time. That is worth it for the user's own settings,
+    # which can then be taken back. The daemons of other packages have no task that starts them.
+    policy_rc_d: >-
+      ${(docker_settings?has_content || hostvars[inventory_hostname].docker_daemon?? || docker_packages?join(" ") != "docker.io")?then(omit, 101)}
 
 - import_tasks: repair_files.yml
 

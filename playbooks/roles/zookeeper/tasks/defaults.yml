@@ -1,0 +1,2 @@
+# Gives a play the defaults of this role, and does nothing.
+[]
