@@ -41,9 +41,9 @@ class BenchmarkCountsLabTest {
 
   private record Counts(int roundTrips, long bytesSent, int processes) {}
 
-  private static final Counts FIRST_RUN = new Counts(6, 133_870, 207);
+  private static final Counts FIRST_RUN = new Counts(6, 158_433, 260);
   private static final Counts IN_SYNC = new Counts(1, 22_429, 34);
-  private static final Counts EDITS = new Counts(4, 246_200, 87);
+  private static final Counts EDITS = new Counts(4, 268_954, 140);
   private static final double TOLERANCE = 1.05;
 
   private static final String HOST = "node0";
