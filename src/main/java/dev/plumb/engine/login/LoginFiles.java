@@ -38,17 +38,27 @@ public final class LoginFiles {
           "etc/sudoers.d",
           "etc/pam.d");
 
+  private static final List<String> GROUP_PROGRAMS =
+      List.of("gpasswd", "groupdel", "delgroup", "groupmod", "groupmems");
+
+  private static final List<String> ACCOUNT_FILES = List.of("/etc/group", "/etc/shadow");
+
+  private static final List<String> USER_PROGRAMS = List.of("chpasswd", "chage", "deluser");
+
   /** What may change the account of a user without naming it. */
   private static final Pattern ANY_ACCOUNT =
       Pattern.compile(
-          "\\b(gpasswd|groupdel|delgroup|groupmod|groupmems)\\b|/etc/(group|shadow)\\b|^/etc/passwd$");
+          "\\b(%s)\\b|(%s)\\b|^/etc/passwd$"
+              .formatted(String.join("|", GROUP_PROGRAMS), String.join("|", ACCOUNT_FILES)));
 
   private static final Pattern NAMED_ACCOUNT =
-      Pattern.compile("\\b(chpasswd|chage|deluser|(?<!getent )passwd)\\b");
+      Pattern.compile("\\b(%s|(?<!getent )passwd)\\b".formatted(String.join("|", USER_PROGRAMS)));
 
   /** Each match of these two patterns contains one of them. */
   private static final List<String> ACCOUNT_PARTS =
-      List.of("passwd", "groupdel", "delgroup", "groupm", "/group", "/shadow", "chage", "deluser");
+      Stream.of(GROUP_PROGRAMS, ACCOUNT_FILES, USER_PROGRAMS, List.of("passwd"))
+          .flatMap(List::stream)
+          .toList();
 
   private static final ShellScript SAVE = ShellScript.of(LoginFiles.class, "login-files-save.sh");
 
