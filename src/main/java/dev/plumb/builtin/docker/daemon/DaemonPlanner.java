@@ -168,7 +168,7 @@ final class DaemonPlanner {
 
   private void planProcess() {
     switch (found.process()) {
-      case DaemonProcess.Stopped(String word) -> {
+      case DaemonProcess.Stopped(String word, boolean _) -> {
         String verb = found.inSwarm() && spec.leaveSwarm() ? "restart" : "start";
         changes.add(
             Change.of(

@@ -34,6 +34,7 @@ final class DaemonProbe {
           command -v dockerd >/dev/null || exit 3
           systemctl show --property=LoadState,ActiveState,NeedDaemonReload docker.service || exit
           for each in /var/lib/docker/volumes/*/; do [ ! -d "$each" ] || { echo Volumes=yes; break; }; done
+          [ -e /var/lib/docker ] || [ -L /var/lib/docker ] || echo NoDefaultRoot=yes
           readlink -f /var/lib/docker | sed 's/^/DefaultRoot=/'
           unit=docker.service
           """
@@ -141,7 +142,10 @@ final class DaemonProbe {
                         checks.changedCertificate(),
                         storage(shown, properties)))
             .orElseGet(
-                () -> new DaemonProcess.Stopped(properties.getOrDefault("ActiveState", ""))));
+                () ->
+                    new DaemonProcess.Stopped(
+                        properties.getOrDefault("ActiveState", ""),
+                        !properties.containsKey("NoDefaultRoot"))));
   }
 
   private static DaemonState.Storage storage(JsonView info, Map<String, String> properties) {
@@ -180,7 +184,7 @@ final class DaemonProbe {
     StringBuilder rest = new StringBuilder();
     for (String line : ended.out().split("\n")) {
       if (rest.isEmpty()
-          && line.matches("(LoadState|ActiveState|NeedDaemonReload|Volumes|DefaultRoot)=.*")) {
+          && line.matches("(LoadState|ActiveState|NeedDaemonReload|Volumes|(No)?DefaultRoot)=.*")) {
         properties.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
       } else {
         rest.append(line);

@@ -77,8 +77,10 @@ sealed interface DaemonState {
 
     /**
      * @param activeState of systemd: {@code inactive}, {@code failed}
+     * @param hasDefaultRoot whether the default directory for data exists, which dockerd creates
+     *     when it first runs with it
      */
-    record Stopped(String activeState) implements DaemonProcess {}
+    record Stopped(String activeState, boolean hasDefaultRoot) implements DaemonProcess {}
 
     /**
      * @param commandLine the words of its command line

@@ -25,6 +25,11 @@ record StorageChange(String setting, String directory, boolean keepsVolumes) {
 
   static Optional<StorageChange> of(DesiredConfig wanted, Installed found) {
     DesiredConfig files = new DesiredConfig(found.file().settings(), found.unit());
+    if (found.process() instanceof DaemonProcess.Stopped stopped
+        && !stopped.hasDefaultRoot()
+        && root(files).equals(DEFAULT_ROOT)) {
+      return Optional.empty();
+    }
     if (!(found.process() instanceof DaemonProcess.Running running)) {
       return between(
           files,

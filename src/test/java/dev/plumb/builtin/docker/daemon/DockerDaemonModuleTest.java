@@ -554,7 +554,7 @@ class DockerDaemonModuleTest {
       Installed found = (Installed) DaemonFixture.stopped("inactive").state(spec);
 
       assertThat(found.version()).isEqualTo("20.10.24+dfsg1");
-      assertThat(found.process()).isEqualTo(new DaemonProcess.Stopped("inactive"));
+      assertThat(found.process()).isEqualTo(new DaemonProcess.Stopped("inactive", true));
     }
 
     @Test

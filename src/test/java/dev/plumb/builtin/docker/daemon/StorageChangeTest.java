@@ -65,6 +65,15 @@ class StorageChangeTest {
   }
 
   @Test
+  void acceptsAnyPlaceForADockerdThatHasNeverRun() {
+    DaemonFixture installed =
+        DaemonFixture.stopped("inactive").process("LoadState", "NoDefaultRoot=yes\nLoadState");
+
+    assertThat(warnings(MOVED, installed)).isEmpty();
+    assertThat(warnings(MOVED, installed.file("{\"data-root\": \"/data\"}"))).hasSize(1);
+  }
+
+  @Test
   void warnsOfANewDockerdOnlyIfItHasAVolume() {
     DaemonFixture fresh = DaemonFixture.running().info("\"Containers\":4", "\"Containers\":0");
 
