@@ -86,10 +86,7 @@ public final class OutageCheck {
       return Set.of();
     }
     due.forEach(young::remove);
-    young
-        .keySet()
-        .removeIf(machine -> !machine.isYoung() || machine.isDue() || !isReachable(machine));
-    List<ChangedMachine> all = Stream.concat(young.keySet().stream(), due.stream()).toList();
+    List<ChangedMachine> all = Stream.concat(stillYoung().stream(), due.stream()).toList();
     compare(
         all,
         machine -> young.getOrDefault(machine, isLast.test(machine.name())),
@@ -102,6 +99,29 @@ public final class OutageCheck {
         .flatMap(machine -> machine.unloadedEdits().stream())
         .forEach(context.events()::warn);
     return blamed;
+  }
+
+  /**
+   * Gives the young services their whole time if the run has had an outage. The one that died may
+   * have shown that it works too.
+   *
+   * @return the hosts that it has found at fault
+   */
+  public Set<HostRun> awaitYoung(Play play) {
+    if (outages.isEmpty()) {
+      return Set.of();
+    }
+    List<ChangedMachine> machines = stillYoung();
+    compare(machines, machine -> young.getOrDefault(machine, true), _ -> settle.whole());
+    young.clear();
+    Set<HostRun> blamed = new LinkedHashSet<>();
+    machines.forEach(machine -> blamed.addAll(publishNew(machine, play)));
+    return blamed;
+  }
+
+  private List<ChangedMachine> stillYoung() {
+    young.keySet().removeIf(machine -> !machine.isYoung() || !isReachable(machine));
+    return List.copyOf(young.keySet());
   }
 
   /** A command that {@code changed_when} has called unchanged is no change. */
@@ -221,9 +241,10 @@ public final class OutageCheck {
     }
   }
 
-  /** Returns whether this run has reported a service of a machine. */
+  /** Returns whether this run has reported a service of a machine as its own outage. */
   public boolean hasReported(HostName machine, String service) {
     return outages.values().stream()
+        .filter(each -> each.state() != Outage.State.ALREADY_DOWN)
         .anyMatch(each -> each.host().equals(machine) && each.service().equals(service));
   }
 
@@ -272,6 +293,7 @@ public final class OutageCheck {
     machines.stream()
         .filter(machine -> hosts(machine.changers()).stream().allMatch(HostRun::isFailed))
         .forEach(ChangedMachine::noteUndo);
+    machines.forEach(young::remove);
     Map<ChangedMachine, List<DownService>> reported = new HashMap<>();
     machines.forEach(machine -> reported.put(machine, new ArrayList<>(down(machine))));
     // After an outage, time matters less than a certain answer.

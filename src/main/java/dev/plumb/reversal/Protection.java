@@ -185,6 +185,8 @@ final class Protection {
     suspects.addAll(outages.compare(turn.hosts(), turn.isLast(), turn.isEnd(), turn.play()));
     // What fails on one host may follow from an outage on another, so that is undone first.
     undo(failures.harmful(suspects), turn);
+    suspects.addAll(outages.awaitYoung(turn.play()));
+    undo(failures.harmful(suspects), turn);
     suspects.addAll(askHealth(turn));
     List<HostRun> failed = suspects.stream().filter(HostRun::isFailed).toList();
     undo(failures.select(failed, byTask), turn);

@@ -81,6 +81,27 @@ class SettleLabTest {
   }
 
   @Test
+  void namesTheEarlierRunIfTheNextOneCannotStartTheService() {
+    apply(RESTART, "auto");
+    String run = output(HOST, NOTE).replaceFirst("\\d+ shop.service ", "");
+    output(HOST, DIE);
+
+    assertThat(apply(IN_SYNC + "- command: systemctl start shop", "auto").out())
+        .contains("Service was already down", "plumb undo " + run + " --limit node2");
+  }
+
+  @Test
+  void blamesNoRunForTheProcessOfALaterOne() {
+    apply(RESTART, "auto");
+    assertThat(output(HOST, NOTE)).isNotEmpty();
+    apply(RESTART, "0");
+    output(HOST, DIE);
+
+    assertThat(LabHosts.check(folder, HOST, IN_SYNC).endedWith(0).out())
+        .doesNotContain("plumb undo");
+  }
+
+  @Test
   void namesNoServiceThatWasStoppedOnPurpose() {
     apply(RESTART, "auto");
     output(HOST, "systemctl stop shop");
@@ -110,8 +131,8 @@ class SettleLabTest {
         .contains("shop.service on node2 ran before the run, and has failed");
   }
 
-  @Test
-  void looksAtAnEarlierBatchAgain() throws IOException {
+  /** The server of the first host dies during the batch of the second one. */
+  private String roll(String further) throws IOException {
     serve("node1");
     Path play =
         Files.writeString(
@@ -125,14 +146,31 @@ class SettleLabTest {
                 - shell: while curl -s node1:8399; [ $? != 7 ]; do sleep 0.1; done
                   when: inventory_hostname == "node2"
                 - service: {name: shop, state: restarted}
-            """);
+            """
+                + further);
+    return LabHosts.plumb("apply", play.toString(), "--safe", "--settle", "auto")
+        .endedWith(3)
+        .out();
+  }
 
-    assertThat(
-            LabHosts.plumb("apply", play.toString(), "--safe", "--settle", "auto")
-                .endedWith(3)
-                .out())
-        .contains("shop.service on node1 ran before the run", "node1 is undone");
+  @Test
+  void looksAtAnEarlierBatchAgainBeforeTheNextPlay() throws IOException {
+    assertThat(roll("- {name: afterwards, hosts: node2, tasks: [{command: id}]}"))
+        .containsSubsequence(
+            "shop.service on node1 ran before the run", "afterwards", "node1 is undone");
     output("node1", "systemctl is-active shop && test ! -e /run/shop/settings");
+  }
+
+  @Test
+  void givesTheOtherHostsTheWholeTimeAfterAnOutage() throws IOException {
+    String laterDeath =
+        """
+            - shell: systemd-run -q --on-active=3 --timer-property=AccuracySec=0.1 curl -s 127.0.0.1:8399
+              when: inventory_hostname == "node2"
+        """;
+
+    assertThat(roll(laterDeath)).contains("Working again: shop.service on node1, node2");
+    output(HOST, "systemctl is-active shop && test ! -e /run/shop/settings");
   }
 
   @Test

@@ -65,6 +65,9 @@ public final class ChangedMachine {
   /** The number of effects at the last comparison that has covered all services. */
   private int compared;
 
+  /** The number of effects at the last comparison of any kind. */
+  private int seen;
+
   /** The host's time until which a service deserves another look, because its wait ended early. */
   private long youngUntil;
 
@@ -224,9 +227,12 @@ public final class ChangedMachine {
             .formatted(unit, name));
   }
 
-  /** Returns whether the last comparison came before a service had had its whole time to die. */
+  /**
+   * Returns whether the last comparison came before a service had had its whole time to die, and no
+   * task has changed the machine since.
+   */
   public synchronized boolean isYoung() {
-    return before != null && youngUntil > 0;
+    return before != null && youngUntil > 0 && seen == effects.size();
   }
 
   /**
@@ -261,7 +267,8 @@ public final class ChangedMachine {
     if (first == null) {
       return new Result(List.of(), Optional.empty());
     }
-    compared = isLast ? effects.size() : compared;
+    seen = effects.size();
+    compared = isLast ? seen : compared;
     running.clear();
     started.clear();
     try {

@@ -3,8 +3,19 @@
 # Arguments: the time of the first list, the running containers of that list, and its running units.
 # include services.sh
 # include settle.sh
-since=$1 former=$2 young='' early=''
+# include engine/drift/record-directory.sh
+since=$1 former=$2 young='' early='' watched=$d/young kept='' has_ended=''
 shift 2
+{ [ -O "$d" ] && [ ! -h "$d" ]; } || watched=
+watch_later() (
+  [ -n "$watched" ] && rm -f "$watched" && [ -n "$1" ] && umask 077 && set -C && printf %s "$1" >"$watched"
+) 2>/dev/null
+# This run answers for the services that ran when it began. If it has replaced a process, the earlier run is not to blame.
+[ ! -O "$watched" ] || while IFS=' ' read -r process name run; do
+  case "$IFS$*$IFS$former$IFS" in *"$IFS${name#/}$IFS"*) [ -d "/proc/$process" ] || { has_ended=yes; continue; } ;; esac
+  kept="$kept$process $name $run$IFS"
+done <"$watched"
+[ -z "$has_ended" ] || watch_later "$kept"
 found=$(services "$@")
 [ "$PLUMB_SETTLE" = 0 ] || settle "$@" 2>/dev/null
 # One may have died while the list was read.
@@ -13,14 +24,11 @@ printf '%s\n' "$found"
 if [ -n "$early" ]; then
   echo @early yes
   # The next run looks for these processes.
-  (
-# include engine/drift/record-directory.sh
-    { [ -O "$d" ] && [ ! -h "$d" ]; } || exit
-    [ ! -O "$d/young" ] || while IFS=' ' read -r process name run; do
-      case $early in *" $name "*) ;; *) early="$early$process $name $run$IFS" ;; esac
-    done <"$d/young"
-    rm -f "$d/young" && umask 077 && set -C && printf %s "$early" >"$d/young"
-  ) 2>/dev/null
+  for entry in $kept; do
+    name=${entry#* }
+    case $early in *" ${name%% *} "*) ;; *) early="$early$entry$IFS" ;; esac
+  done
+  watch_later "$early"
 fi
 # Only docker's events tell a container that was stopped from one that has crashed.
 for name in $former; do
