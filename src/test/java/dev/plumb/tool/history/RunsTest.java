@@ -8,13 +8,10 @@ import dev.plumb.process.TestEnvironments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -165,20 +162,19 @@ class RunsTest {
   }
 
   @Test
-  void keepsTheLatestRunsAndListsThousandsQuickly() throws IOException {
+  void keepsTheLatestRunsAndReadsOnlyThoseThatItLists() throws IOException {
     write("text.yml", "text: one");
     applyFile();
     Path runs = folder.resolve(".plumb/runs");
     String first = Files.readString(runs.resolve(ids().getFirst()).resolve(RunHistory.EVENTS));
     for (int i = 0; i < 10_000; i++) {
       Path copy = Files.createDirectory(runs.resolve("20200101-000000-%05d".formatted(i)));
-      Files.writeString(copy.resolve(RunHistory.EVENTS), first);
+      // Each record of another format gets a line if it is read.
+      Files.writeString(copy.resolve(RunHistory.EVENTS), i < 9971 ? "{\"plumb_run\":2}" : first);
     }
-    ThreadMXBean thread = ManagementFactory.getThreadMXBean();
-    long began = thread.getCurrentThreadCpuTime();
-    assertThat(output("runs")).contains("and 9971 earlier runs: --all");
-    assertThat(Duration.ofNanos(thread.getCurrentThreadCpuTime() - began))
-        .isLessThan(Duration.ofSeconds(1));
+    assertThat(output("runs")).contains("and 9971 earlier runs: --all").doesNotContain("format 2");
+    assertThat(output("runs", "--all").lines().filter(line -> line.contains("format 2")).count())
+        .isEqualTo(9971);
 
     write("plumb.yml", "keep_runs: 3");
     applyFile();
