@@ -136,7 +136,7 @@ class ValidationLabTest {
   @Test
   void givesNoVerdictWhereTheViewLacksSomething() {
     assertThat(check(2, "- {name: account, user: {name: viewer}}\n" + validated("id viewer")))
-        .contains("what the task \"account\" does to viewer");
+        .contains("it needs viewer, which the task \"account\" has yet to install or change:\n");
     assertThat(
             check(
                 2,

@@ -41,7 +41,8 @@ public final class PlainWords {
             .replaceFirst(
                 "the view lacks the changes of the task (\".*\")", "the task $1 has to run first")
             .replaceFirst(
-                "the view lacks what the task (\".*\") does to (.*)",
+                // A colon at the end of the line leads to the validator's output.
+                "(?m)the view lacks what the task (\".*\") does to (.*?)(?=:?$)",
                 "it needs $2, which the task $1 has yet to install or change")
             .replace("the view lacks the file system at", "a check cannot show it the files in")
             .replace("than the view has", "than a check gives it")
