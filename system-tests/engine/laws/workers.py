@@ -103,7 +103,7 @@ class Fleet:
                 return {"invalid project": [(WORK / "err").read_text()[-600:]]}
             if options and verb == "apply":
                 self.totals[["relayed", "on one worker", "divided"][min(2, self.units() - units)]] += 1
-            text = re.sub(r'"(time|seconds|round_trips|run)":("[^"]*"|[0-9.]+)', r'"\1":0', (WORK / "out").read_text())
+            text = re.sub(r'"(time|modified|seconds|round_trips|run)":("[^"]*"|[0-9.]+)', r'"\1":0', (WORK / "out").read_text())
             # Only places differ: workers name them relative to the project.
             text = re.sub(rf"{PROJECT}/(?=[\w/.]+:\d)", "", text)
             events = [each for each in map(json.loads, text.splitlines()) if each["event"] in ("task_ended", "leftovers_found", "run_ended")]
