@@ -42,7 +42,8 @@ class ManualTest {
             "docs/upgrading-from-0.1.md",
             "docs/upgrading-from-0.2.md",
             "docs/upgrading-from-0.3.md",
-            "docs/upgrading-from-0.4.md"));
+            "docs/upgrading-from-0.4.md",
+            "docs/upgrading-from-0.5.md"));
 
     assertThat(matches(HISTORY, pages)).isEmpty();
   }

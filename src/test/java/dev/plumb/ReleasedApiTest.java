@@ -51,7 +51,9 @@ class ReleasedApiTest {
         "0.4.0/plumb-api.jar",
         "0.4.0/plumb-testkit.jar",
         "0.5.0/plumb-api.jar",
-        "0.5.0/plumb-testkit.jar"
+        "0.5.0/plumb-testkit.jar",
+        "0.6.0/plumb-api.jar",
+        "0.6.0/plumb-testkit.jar"
       })
   void keepsEveryPublishedMember(String jar) throws IOException {
     assertThat(breaks(RELEASED.resolve(jar), "")).isEmpty();
@@ -76,7 +78,9 @@ class ReleasedApiTest {
         "0.4.0/plumb-api.jar",
         "0.4.0/plumb-testkit.jar",
         "0.5.0/plumb-api.jar",
-        "0.5.0/plumb-testkit.jar"
+        "0.5.0/plumb-testkit.jar",
+        "0.6.0/plumb-api.jar",
+        "0.6.0/plumb-testkit.jar"
       })
   void keepsTheCasesAndComponentsOfEveryPublishedType(String jar) throws IOException {
     Path released = RELEASED.resolve(jar);

@@ -4,49 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.Needs;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pending handler and saved states with their owner, as a release has left them on a host. */
-class ReleasedOwnersTest extends TeamFixture {
+class ReleasedOwnersTest extends ReleasedHost {
 
-  private static final Path SAMPLE =
-      Path.of("src/test/resources/released/0.5.0/owners").toAbsolutePath();
   private static final Path BASE = Path.of("/tmp/plumb-released-owners");
 
-  /** The sample names its paths, so tests of other checkouts use the same. */
-  private final FileChannel lock;
-
   ReleasedOwnersTest(@TempDir Path top) throws IOException {
-    super(top);
-    lock =
-        FileChannel.open(
-            Path.of(BASE + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-  }
-
-  @BeforeEach
-  void unpack() throws IOException {
-    lock.lock();
-    sh(
-        "mkdir -p ~state %s; find %<s -mindepth 1 -maxdepth 1 -exec mv -t ~state {} +"
-            .formatted(STATE));
-    sh("cp %s/* .; tar -xpf %<s.tar --no-overwrite-dir -C %s".formatted(SAMPLE, STATE));
-    sh("rm -rf %s; umask 022; mkdir %<s; printf 4 >%<s/shop.conf".formatted(BASE));
-    commit();
-  }
-
-  @AfterEach
-  void restoreTheState() throws IOException {
-    try (lock) {
-      sh(
-          "test -d ~state; rm -rf %s %s/*; find ~state -mindepth 1 -maxdepth 1 -exec mv -t %<s {} +"
-              .formatted(BASE, STATE));
-    }
+    super(top, "0.5.0/owners", BASE, "printf 4 >shop.conf");
   }
 
   @Test

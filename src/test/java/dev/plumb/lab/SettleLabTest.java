@@ -210,4 +210,19 @@ class SettleLabTest {
     assertThat(apply("- shell: " + DIE, "auto").out())
         .contains("shop.service on node2 ran before the run, and has failed (exit status 7)");
   }
+
+  @Test
+  void readsTheNoteOfARelease() throws IOException {
+    apply(RESTART, "auto");
+    String note = Files.readString(Path.of("src/test/resources/released/0.6.0/young"));
+    // No process has this number.
+    output(
+        HOST,
+        DIE
+            + "; printf '%s' >/var/lib/plumb/young"
+                .formatted(note.replaceFirst("\\d+", "9999999")));
+
+    assertThat(LabHosts.check(folder, HOST, IN_SYNC).endedWith(0).out())
+        .contains("plumb undo 20270102-075231-246 --limit node2");
+  }
 }

@@ -24,7 +24,8 @@ class ReleasedRecordTest {
     "0.2.0/applied, applied",
     "0.3.0/site.managed, managed",
     "0.4.0/site.managed, managed",
-    "0.5.0/site.managed, managed"
+    "0.5.0/site.managed, managed",
+    "0.6.0/site.managed, managed"
   })
   void labelDriftBeforeAndAfterTheirMigration(String sample, String name) throws IOException {
     LocalCheckout released = new LocalCheckout(root.resolve("released"));

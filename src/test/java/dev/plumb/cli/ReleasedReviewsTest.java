@@ -1,0 +1,87 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.Needs;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans of releases that show, mask or predict their changes in another way than this version. */
+class ReleasedReviewsTest {
+
+  private static final Path SAMPLES = Path.of("src/test/resources/released");
+  private static final Path BASE = Path.of("/tmp/plumb-released-files");
+
+  private final Project project;
+  private final FileChannel lock;
+
+  ReleasedReviewsTest(@TempDir Path folder) throws IOException {
+    project = new Project(folder);
+    project.variables.putAll(
+        Map.of(
+            "PLUMB_PLAN_KEY",
+            "the key of the sample plan",
+            "TEXT",
+            "planned",
+            "PROJECT_KEY",
+            "webshop7",
+            "DB_PASSWORD",
+            "green-kettle-7"));
+    // The plans name their paths, so tests of other checkouts use the same.
+    lock =
+        FileChannel.open(
+            Path.of(BASE + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+  }
+
+  @BeforeEach
+  void createWhatThePlansFound() throws IOException {
+    lock.lock();
+    Needs.root();
+    sh(
+        "rm -rf ./*; mkdir from to; echo other >to/other; umask 077; echo one >private; echo one >from/first");
+  }
+
+  @AfterEach
+  void cleanUp() throws IOException {
+    try (lock) {
+      sh("rm -r $0");
+    }
+  }
+
+  private void sh(String script) {
+    Project shell = new Project(project.file(""));
+    shell.launcher.addAll(List.of("sh", "-ec", "umask 022; mkdir -p $0; cd $0; " + script));
+    assertThat(shell.plumb(BASE.toString())).as(shell::output).isZero();
+  }
+
+  private int check(String plan, String option) {
+    return project.plumb("apply", "--check", option, "--plan", SAMPLES.resolve(plan).toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.5.0/files.plan, --diff",
+    "0.6.0/files.plan, --diff",
+    "0.6.0/files.plan, --allow-declared"
+  })
+  void acceptsAPlan(String plan, String option) {
+    assertThat(check(plan, option)).as(project::output).isEqualTo(2);
+  }
+
+  @Test
+  void rendersTheValuesOfAPlan() {
+    assertThat(check("0.6.0/values.plan", "--diff")).as(project::output).isEqualTo(2);
+    assertThat(project.output())
+        .contains("+2027-01-02T07:50:46.384485 1798876246 1798876246 503125090");
+  }
+}

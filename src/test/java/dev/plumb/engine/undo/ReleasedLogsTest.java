@@ -1,0 +1,69 @@
+package dev.plumb.engine.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.builtin.docker.undo.ContainerUndo;
+import dev.plumb.change.Plan;
+import dev.plumb.module.outage.ServiceList;
+import dev.plumb.module.outage.ServiceStatus;
+import dev.plumb.remote.Exec;
+import dev.plumb.restore.Restoration;
+import dev.plumb.restore.Restorer;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What a release has stored on hosts with docker and systemd. */
+class ReleasedLogsTest {
+
+  private static String sample(String name) throws IOException {
+    return Files.readString(Path.of("src/test/resources/released/0.6.0", name));
+  }
+
+  @Test
+  void readsTheContainerThatAHandlerHasReplaced() throws IOException {
+    UndoLog log = UndoLog.read(sample("container.log"), "/undo", false);
+
+    assertThat(log.stays()).isEmpty();
+    assertThat(log.handlers()).containsEntry("node1", Set.of());
+    assertThat(log.items())
+        .map(item -> item.restoration().describe())
+        .containsExactlyInAnyOrder(
+            "/srv/shop.conf", "state of container shop", "restart of container shop");
+  }
+
+  @Test
+  void findsNothingToDoForTheContainerThatItsUndoHasMade() throws IOException {
+    assertThat(undoOf(sample("restored-container.json"))).isEqualTo(Plan.inSync());
+  }
+
+  private static Plan<?> undoOf(String inspected) throws IOException {
+    Restoration.OfThing saved =
+        UndoLog.read(sample("container.log"), "/undo", false).items().stream()
+            .map(UndoLog.Item::restoration)
+            .filter(each -> each.describe().equals("state of container shop"))
+            .map(Restoration.OfThing.class::cast)
+            .findFirst()
+            .orElseThrow();
+    Reading<Restorer.Found> found =
+        ContainerUndo.of(saved.left())
+            .restore(saved.left(), saved.desired())
+            .read(List.of(new Exec.Exited(0, Bytes.utf8(inspected + "\0[]\0\0\0"), Bytes.EMPTY)));
+    return ((Reading.Observed<Restorer.Found>) found).state().plan();
+  }
+
+  @Test
+  void readsTheServicesOfADueComparison() throws IOException {
+    String[] parts = sample("due").split("\n", 5);
+
+    assertThat(SavedRun.read(parts[1], parts[2]).id()).isEqualTo("20270102-075353-152");
+    assertThat(ServiceList.parse(parts[4]).orElseThrow().services().values())
+        .map(ServiceStatus::title)
+        .contains("ssh.service");
+  }
+}

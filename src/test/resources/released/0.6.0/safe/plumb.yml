@@ -1,0 +1,3 @@
+project: released-safe
+keep_undo: 5
+safe: true
