@@ -150,6 +150,10 @@ public final class Coverage {
 
   /** Adds what somebody else holds. */
   void add(LedgerEntry entry) {
+    // A hidden path is empty, as the file of an account or a service is.
+    if (entry.file().isEmpty()) {
+      return;
+    }
     files.add(entry.file());
     if (entry.writesWhole()) {
       writtenWhole.add(entry.file());
