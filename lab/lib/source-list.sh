@@ -35,7 +35,7 @@ read_sources() { # FILE, which need not exist
 
 # Prints the valid entries of standard input. Reports the other lines without their text, which may be any file's.
 parse_sources() { # FILE, for messages
-  tr '\0' '?' | file=$1 LC_ALL=C awk '
+  tr '\0' '?' | LC_ALL=C sed $'s/\r$//' | tr '\r' '\n' | file=$1 LC_ALL=C awk '
     function problem(entry,   name, port) {
       if (entry ~ /\//) return "This is a URL or a path. Write only the name of the host, such as downloads.example.com."
       if (entry ~ /[ \t,]/) return "This line has several words. Write one host name on each line, and # before a comment."
@@ -50,7 +50,7 @@ parse_sources() { # FILE, for messages
     }
     NR == 1 {sub(/^\357\273\277/, "")}
     {
-      sub(/#.*/, ""); sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "")
+      sub(/#.*/, ""); sub(/^[ \t]+/, ""); sub(/[ \t]+$/, "")
       if ($0 == "") next
       $0 = tolower($0); sub(/\.$/, ""); sub(/\.:/, ":")
       if ((text = problem($0)) == "") print
