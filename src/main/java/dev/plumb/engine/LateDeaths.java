@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.RoundTrip.Cause;
+import dev.plumb.engine.services.ServiceWatch;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.module.outage.ServiceCommands;
@@ -18,6 +19,7 @@ import dev.plumb.value.Redaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The services that had shown an earlier apply that they work, and died after its last look. */
@@ -47,6 +49,18 @@ public final class LateDeaths {
   private static void name(EngineRun run, DriftTracker.Owner owner, List<String> lines) {
     TaskContext context = run.shared().tasks();
     HostName host = owner.session().target().orElseThrow().host();
+    Optional<String> newer = ServiceWatch.adviceIfNewer(lines);
+    if (newer.isPresent()) {
+      context
+          .events()
+          .warn(
+              Diagnostic.warning(
+                  "Saved state unreadable",
+                  Place.NONE,
+                  "An earlier run has left the file young in plumb's directory on %s. %s"
+                      .formatted(host, newer.get())));
+      return;
+    }
     Map<String, String> runs = new HashMap<>();
     lines.stream()
         .map(line -> line.split(" ", 3))

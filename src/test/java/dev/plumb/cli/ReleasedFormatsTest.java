@@ -177,4 +177,25 @@ class ReleasedFormatsTest {
 
     assertThat(host.output()).isEqualTo("saved, aside, sample token\n");
   }
+
+  @Test
+  void advisesAnUpgradeForAnUnknownSetting() {
+    Project project = project();
+    project.write("plumb.yml", "quarantine: true");
+
+    assertThat(project.run("check", "- ping:")).isEqualTo(5);
+    assertThat(project.output()).contains("Unknown setting", "upgrade plumb");
+  }
+
+  /** A code review takes a finding with another fingerprint for a new one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"sarif", "gitlab"})
+  void keepsTheFingerprintsOfFindings(String format) throws IOException {
+    Project project = project();
+
+    project.plumb(
+        "check", SAMPLES + "/site.yml", "-i", "localhost,", "-c", "local", "--format", format);
+
+    assertThat(project.output()).contains(sample("0.6.0/fingerprints.txt").lines().toList());
+  }
 }

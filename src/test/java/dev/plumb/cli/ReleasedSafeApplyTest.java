@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a release has left of a safe apply that was killed. */
 class ReleasedSafeApplyTest extends ReleasedHost {
@@ -39,5 +41,14 @@ class ReleasedSafeApplyTest extends ReleasedHost {
 
     assertThat(BASE.resolve("settings")).hasContent("old");
     assertThat(BASE.toFile().list()).contains("only", "key", "backup");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"undo/*/due, plumb_due 2", "young, plumb_young 2"})
+  void advisesAnUpgradeForANewerFormatAndLeavesItAlone(String file, String format) {
+    sh("printf data >%s/data; echo %s | tee %s/%s".formatted(BASE, format, STATE, file));
+
+    assertThat(plumb(0, "apply site.yml -i hosts.ini")).contains("the format 2", "Upgrade plumb");
+    sh("grep -x '%s' %s/%s".formatted(format, STATE, file));
   }
 }

@@ -324,7 +324,7 @@ public final class ProjectSettings {
                     Diagnostic.error(
                         "Unknown setting",
                         settings.keyPlace(key),
-                        "\"%s\" is not a setting. The settings of \"%s\" are %s.%s"
+                        "\"%s\" is not a setting. The settings of \"%s\" are %s. If it is a setting of a newer version, upgrade plumb.%s"
                             .formatted(
                                 key,
                                 FILE,

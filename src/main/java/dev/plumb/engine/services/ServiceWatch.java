@@ -9,6 +9,7 @@ import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.StoredFormat;
 import dev.plumb.module.outage.ServiceList;
 import dev.plumb.module.outage.ServiceOrder;
 import dev.plumb.module.outage.Settle;
@@ -229,5 +230,10 @@ public final class ServiceWatch {
   Optional<ServiceList> before(HostSession session) {
     return Optional.ofNullable(machines.get(session.pendingChanges()))
         .flatMap(ChangedMachine::before);
+  }
+
+  /** Returns the advice for the lines of a note of young services that has a newer format. */
+  public static Optional<String> adviceIfNewer(List<String> lines) {
+    return StoredFormat.adviceIfNewer("plumb_young", String.join("\n", lines));
   }
 }

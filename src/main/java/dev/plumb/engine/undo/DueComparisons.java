@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.session.HostLockedException;
+import dev.plumb.module.internal.StoredFormat;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -120,7 +121,7 @@ public final class DueComparisons {
   }
 
   private Optional<Due> read(Kept kept, Consumer<Diagnostic> warn) {
-    String why = "It is damaged, or of a newer plumb.";
+    String why = "It is damaged.";
     try {
       switch (kept.owner()
           .session()
@@ -134,6 +135,7 @@ public final class DueComparisons {
             // Its run has ended meanwhile.
             return Optional.empty();
           }
+          why = StoredFormat.adviceIfNewer("plumb_due", text).orElse(why);
           if (parts.length >= 4 && parts[0].equals(FORMAT)) {
             return Optional.of(
                 new Due(

@@ -12,6 +12,8 @@ watch_later() (
 ) 2>/dev/null
 # This run answers for the services that ran when it began. If it has replaced a process, the earlier run is not to blame.
 [ ! -O "$watched" ] || while IFS=' ' read -r process name run; do
+  # Only a newer format has this first line.
+  [ "$process" != plumb_young ] || { watched=; break; }
   case "$IFS$*$IFS$former$IFS" in *"$IFS${name#/}$IFS"*) [ -d "/proc/$process" ] || { has_ended=yes; continue; } ;; esac
   kept="$kept$process $name $run$IFS"
 done <"$watched"

@@ -74,7 +74,7 @@ class ProjectSettingsTest {
 
               1 | inventroy: x
                 | ^^^^^^^^^
-              "inventroy" is not a setting. The settings of "plumb.yml" are inventory, forks, user, private_key, become, become_user, host_keys, lock_timeout, vault_password_file, diff, keep_runs, keep_undo, skip_rules, warm, read_only_tasks, roles_path, ansible, ansible_plugins, strict_templates, validate, safe, settle, health, modules, project.
+              "inventroy" is not a setting. The settings of "plumb.yml" are inventory, forks, user, private_key, become, become_user, host_keys, lock_timeout, vault_password_file, diff, keep_runs, keep_undo, skip_rules, warm, read_only_tasks, roles_path, ansible, ansible_plugins, strict_templates, validate, safe, settle, health, modules, project. If it is a setting of a newer version, upgrade plumb.
               Did you mean "inventory"?
 
             Error: Invalid setting

@@ -66,4 +66,13 @@ class ReleasedLogsTest {
         .map(ServiceStatus::title)
         .contains("ssh.service");
   }
+
+  @Test
+  void advisesAnUpgradeForANewerLabel() throws IOException {
+    String newer =
+        sample("restored-container.json")
+            .replace("restored\": \"", "restored\": \"plumb_restored 2 ");
+
+    assertThat(undoOf(newer)).isInstanceOf(Plan.Refused.class).asString().contains("Upgrade plumb");
+  }
 }

@@ -139,6 +139,13 @@ public record ContainerUndo(String module, boolean isProject, String name, Docke
       return Reading.of(
           new Restorer.Found(left, restart(now, former, desired.value()), UndoScope.NOTHING));
     }
+    Optional<String> newer =
+        now.members().stream().flatMap(each -> each.adviceIfNewer().stream()).findFirst();
+    if (newer.isPresent()) {
+      return Reading.of(
+          new Restorer.Found(
+              left, Plan.refused("Saved state unreadable", newer.get()), UndoScope.NOTHING));
+    }
     RestorePlanner planner = new RestorePlanner(now, former, Set.copyOf(stored.texts("tagged")));
     List<Change> changes = client.appliedTo(planner.changes());
     // A container may have crashed or been started since.

@@ -2,12 +2,14 @@ package dev.plumb.builtin.docker.undo;
 
 import dev.plumb.host.text.JsonView;
 import dev.plumb.json.JsonWriter;
+import dev.plumb.module.internal.StoredFormat;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -202,6 +204,14 @@ public record SavedContainer(
             .filter(mode -> mode.startsWith(SHARED))
             .map(mode -> mode.substring(SHARED.length())),
         host().texts("VolumesFrom").stream().map(from -> from.split(":")[0]));
+  }
+
+  /**
+   * Returns the advice for a container that the undo of a newer plumb has marked in another format.
+   */
+  Optional<String> adviceIfNewer() {
+    return StoredFormat.adviceIfNewer("plumb_restored", label(RESTORED))
+        .map("The container %s has the label %s. ".formatted(name, RESTORED)::concat);
   }
 
   boolean isMadeFrom(String modelId) {
