@@ -379,7 +379,7 @@ public final class EngineRun {
 
   /** Notes for the summary that a host keeps changes which a command can take back. */
   public void note(NotUndone host) {
-    notUndone.put(host.host(), host);
+    notUndone.put(host.host(), host.maskedBy(shared().tasks().events()::masked));
   }
 
   public LoginCheck logins() {

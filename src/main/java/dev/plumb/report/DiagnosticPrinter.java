@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.Severity;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.engine.event.PrintedCommands;
 import dev.plumb.value.Redaction;
 import java.util.Comparator;
 import java.util.List;
@@ -21,11 +22,22 @@ public final class DiagnosticPrinter {
   /** The width of the terminal, at which long source lines end; 0 to keep them. */
   private final int columns;
 
+  private final UnaryOperator<String> mask;
+
+  /** Creates a printer of the problems of events, which are masked already. */
   public DiagnosticPrinter(TextStyle style) {
-    this(style, 0);
+    this(style, UnaryOperator.identity());
   }
 
-  private DiagnosticPrinter(TextStyle style, int columns) {
+  /**
+   * @param mask what the stream will do to the text
+   */
+  public DiagnosticPrinter(TextStyle style, UnaryOperator<String> mask) {
+    this(style, mask, 0);
+  }
+
+  private DiagnosticPrinter(TextStyle style, UnaryOperator<String> mask, int columns) {
+    this.mask = mask;
     this.style = style;
     this.columns = columns;
   }
@@ -63,7 +75,7 @@ public final class DiagnosticPrinter {
 
   /** As {@link #lines(Diagnostic)}, for a terminal of this width. */
   public List<String> lines(Diagnostic diagnostic, int width) {
-    return new DiagnosticPrinter(style, width).lines(diagnostic);
+    return new DiagnosticPrinter(style, mask, width).lines(diagnostic);
   }
 
   private void printOne(Diagnostic diagnostic, StringBuilder out) {
@@ -83,7 +95,7 @@ public final class DiagnosticPrinter {
       out.append("  ").append(where).append(comma).append(context).append("\n\n");
     }
     excerpt(diagnostic.place(), mark, out);
-    Redaction.withoutControls(diagnostic.detail())
+    Redaction.withoutControls(PrintedCommands.onlyExact(diagnostic.detail(), mask))
         .lines()
         .forEach(line -> out.append(line.isBlank() ? "" : "  " + line).append('\n'));
   }

@@ -10,7 +10,7 @@ import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
-import dev.plumb.value.Bytes;
+import dev.plumb.report.MarkdownPage.Part;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import java.io.IOException;
@@ -99,24 +99,33 @@ public final class MarkdownReport extends FileReport {
   @Override
   void write(RunRecord run, Event.RunEnded ended, OutputStream out) throws IOException {
     Optional<TwinSummary> test = subject().test();
-    StringBuilder page =
-        new StringBuilder("# plumb " + run.started().mode() + ": ")
-            .append(
-                test.map(each -> each.verdict().toString()).orElseGet(() -> verdict(run, ended)))
-            .append('\n');
-    List<String> entries = new ArrayList<>();
+    MarkdownPage page = new MarkdownPage();
+    page.begin(
+        fixed(
+            "# plumb %s: %s\n"
+                .formatted(
+                    run.started().mode(),
+                    test.map(each -> each.verdict().toString())
+                        .orElseGet(() -> verdict(run, ended)))));
     if (test.isPresent()) {
-      addTest(test.get(), run, ended, page, entries);
+      addTest(test.get(), run, ended, page);
     } else {
-      page.append(overview(run, ended));
-      sections(run, ended, run.results()).forEach((section, texts) -> add(section, texts, entries));
+      page.begin(overview(run, ended));
+      sections(run, ended, run.results()).forEach((section, found) -> add(section, found, page));
     }
-    String whole = page + String.join("", entries);
-    String text = whole.length() <= limit ? whole : truncated(page, entries, whole);
-    out.write(text.getBytes(StandardCharsets.UTF_8));
+    out.write(page.within(limit).getBytes(StandardCharsets.UTF_8));
   }
 
-  private String overview(RunRecord run, Event.RunEnded ended) {
+  /**
+   * @param kind is the same for the results of one task, and for the notes of one section
+   */
+  private record Entry(Object kind, Part part) {}
+
+  private static Part fixed(String text) {
+    return (_, _) -> text;
+  }
+
+  private Part overview(RunRecord run, Event.RunEnded ended) {
     List<String> about =
         new ArrayList<>(subject().parts(text -> "<code>" + cell(text) + "</code>"));
     if (!run.started().id().isEmpty()) {
@@ -129,64 +138,92 @@ public final class MarkdownReport extends FileReport {
     if (!run.validations().isEmpty()) {
       page.append('\n').append(RunSummary.ofValidations(run.validations())).append('\n');
     }
-    if (!ended.hosts().isEmpty()) {
-      addHosts(run, ended, page);
+    if (ended.hosts().isEmpty()) {
+      return fixed(page.toString());
     }
-    return page.toString();
+    StringBuilder hosts = new StringBuilder();
+    addHosts(run, ended, hosts);
+    List<String> table = hosts.toString().lines().toList();
+    return ended.hosts().size() <= MAX_HOSTS
+        ? fixed(page.append(hosts).toString())
+        : (cut, _) -> page + String.join("\n", cut.lines(table)) + "\n";
   }
 
   /** Shows the change and what it has done, and folds all that the base has too. */
-  private void addTest(
-      TwinSummary test,
-      RunRecord run,
-      Event.RunEnded ended,
-      StringBuilder page,
-      List<String> entries) {
+  private void addTest(TwinSummary test, RunRecord run, Event.RunEnded ended, MarkdownPage page) {
     if (!test.newSources().isEmpty()) {
-      page.append("\n<p><b>").append(Markup.escape(test.newSourcesSentence())).append("</b></p>\n");
+      page.begin(fixed("\n<p><b>" + Markup.escape(test.newSourcesSentence()) + "</b></p>\n"));
     }
-    page.append(
-        test.edits().isEmpty()
-            ? "\nThe change adds or edits no task, template, file or variable.\n"
-            : list("The change edits", test.edits()));
+    page.begin(
+        (_, repeats) ->
+            test.edits().isEmpty()
+                ? "\nThe change adds or edits no task, template, file or variable.\n"
+                : list("The change edits", repeats.lines(test.edits())));
     Map<Boolean, List<TaskResult>> byRoutine =
         run.results().stream()
             .collect(
                 Collectors.partitioningBy(
                     result ->
                         result.problem().isEmpty() && test.routine().contains(result.place())));
-    List<String> folded = new ArrayList<>();
+    List<Part> folded = new ArrayList<>();
     sections(run, ended, byRoutine.getOrDefault(false, List.of()))
         .forEach(
             (section, texts) -> {
               if (section == Section.NOT_TESTED || section == Section.NOT_VALIDATED) {
                 fold(section.title(), texts, folded);
               } else {
-                add(section, texts, entries);
+                add(section, texts, page);
               }
             });
     if (!test.lacks().isEmpty()) {
-      entries.add(list("The twins lack", test.lacks()));
+      page.add((_, repeats) -> list("The twins lack", repeats.lines(test.lacks())));
     }
-    entries.addAll(folded);
+
     AlreadyShown shown = new AlreadyShown();
     fold(
         "Changes on every run",
         ReviewOrder.of(byRoutine.getOrDefault(true, List.of())).stream()
-            .map(group -> text(group, shown))
+            .map(group -> entry(group, shown))
             .toList(),
-        entries);
-    entries.add(details(Markup.escape(verdict(run, ended)), overview(run, ended)));
+        folded);
+    folded.forEach(page::add);
+    page.add(details(Markup.escape(verdict(run, ended)), List.of(overview(run, ended))));
   }
 
-  private static void fold(String title, List<String> texts, List<String> entries) {
-    if (!texts.isEmpty()) {
-      entries.add(details("%s (%d)".formatted(title, texts.size()), String.join("", texts)));
+  private static void fold(String title, List<Entry> entries, List<Part> folded) {
+    if (!entries.isEmpty()) {
+      folded.add(details("%s (%d)".formatted(title, entries.size()), parts(entries)));
     }
   }
 
-  private static String details(String summary, String body) {
-    return "\n<details><summary>%s</summary>\n%s\n</details>\n".formatted(summary, body);
+  private static Part details(String summary, List<Part> body) {
+    return (cut, repeats) ->
+        "\n<details><summary>%s</summary>\n%s\n</details>\n"
+            .formatted(summary, MarkdownPage.join(body, cut, repeats));
+  }
+
+  /** Joins the neighbours of one kind. */
+  private static List<Part> parts(List<Entry> entries) {
+    List<List<Part>> runs = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i++) {
+      if (i == 0 || !entries.get(i).kind().equals(entries.get(i - 1).kind())) {
+        runs.add(new ArrayList<>());
+      }
+      runs.getLast().add(entries.get(i).part());
+    }
+    return runs.stream().map(MarkdownPage::repeated).toList();
+  }
+
+  /** Returns a paragraph of a text between two pieces of HTML. Its first line always stays. */
+  private static Entry paragraph(String before, String text, String after) {
+    List<String> lines = List.of(Markup.escape(text).split("\n", -1));
+    return new Entry(
+        "",
+        (cut, _) ->
+            cut.lines(lines.subList(1, lines.size())).stream()
+                .map("<br>"::concat)
+                .collect(
+                    Collectors.joining("", "\n<p>" + before + lines.getFirst(), after + "</p>\n")));
   }
 
   /** Within HTML, no text is Markdown. */
@@ -222,16 +259,16 @@ public final class MarkdownReport extends FileReport {
         + (leftovers == 0 ? "" : leftovers == 1 ? "; 1 leftover" : "; " + leftovers + " leftovers");
   }
 
-  private static List<String> paragraphs(List<Diagnostic> notes) {
+  private static List<Entry> paragraphs(List<Diagnostic> notes) {
     return notes.stream()
         .map(
             note ->
-                "\n<p>%s%s</p>\n"
-                    .formatted(
-                        Markup.escape(note.detail()).replace("\n", "<br>"),
-                        note.place().known()
-                            ? " (" + Markup.escape(note.place().toString()) + ")"
-                            : ""))
+                paragraph(
+                    "",
+                    note.detail(),
+                    note.place().known()
+                        ? " (" + Markup.escape(note.place().toString()) + ")"
+                        : ""))
         .toList();
   }
 
@@ -297,25 +334,9 @@ public final class MarkdownReport extends FileReport {
     return !counts.isUnfinished() && counts.changed() + counts.unknown() == 0;
   }
 
-  /** Leaves out the last entries, and identifies the whole report by its digest. */
-  private String truncated(StringBuilder page, List<String> entries, String whole) {
-    String note =
-        "\n**Truncated:** %d of %d entries are missing here. SHA-256 of the full report: %s\n";
-    String digest = Bytes.utf8(whole).sha256().hex();
-    int room = limit - note.length() - digest.length() - 2 * 10;
-    if (page.length() > room) {
-      page.setLength(page.lastIndexOf("\n", room) + 1);
-    }
-    int shown = 0;
-    while (shown < entries.size() && page.length() + entries.get(shown).length() <= room) {
-      page.append(entries.get(shown++));
-    }
-    return page + note.formatted(entries.size() - shown, entries.size(), digest);
-  }
-
-  private static Map<Section, List<String>> sections(
+  private static Map<Section, List<Entry>> sections(
       RunRecord run, Event.RunEnded ended, List<TaskResult> results) {
-    Map<Section, List<String>> sections = new EnumMap<>(Section.class);
+    Map<Section, List<Entry>> sections = new EnumMap<>(Section.class);
     AlreadyShown shown = new AlreadyShown();
     ReviewOrder.of(results).stream()
         .sorted(Comparator.comparing(group -> Section.of(group.result())))
@@ -323,7 +344,7 @@ public final class MarkdownReport extends FileReport {
             group ->
                 sections
                     .computeIfAbsent(Section.of(group.result()), _ -> new ArrayList<>())
-                    .add(text(group, shown)));
+                    .add(entry(group, shown)));
     sections.put(
         Section.NOT_VALIDATED,
         byText(
@@ -345,30 +366,29 @@ public final class MarkdownReport extends FileReport {
             ended.notUndone().stream(),
             NotUndone::host,
             each ->
-                "Keeps changes, because %s. To undo: %s"
-                    .formatted(each.reason(), NotUndone.command(List.of(each)))));
+                "Keeps changes, because %s. %s"
+                    .formatted(each.reason(), NotUndone.advice(List.of(each)))));
     return sections;
   }
 
-  private static void add(Section section, List<String> texts, List<String> entries) {
-    for (int i = 0; i < texts.size(); i++) {
-      entries.add((i == 0 ? "\n## " + section.title() + "\n" : "") + texts.get(i));
+  private static void add(Section section, List<Entry> entries, MarkdownPage page) {
+    List<Part> parts = parts(entries);
+    if (!parts.isEmpty()) {
+      page.add(
+          (cut, repeats) -> "\n## " + section.title() + "\n" + parts.getFirst().text(cut, repeats));
+      parts.stream().skip(1).forEach(page::add);
     }
   }
 
   /** Returns a paragraph for each text, with its hosts. Within HTML, no text is Markdown. */
-  private static <T> List<String> byText(
+  private static <T> List<Entry> byText(
       Stream<T> things, Function<T, HostName> host, Function<T, String> text) {
     Map<String, List<HostName>> hosts =
         things.collect(
             Collectors.groupingBy(
                 text, LinkedHashMap::new, Collectors.mapping(host, Collectors.toList())));
     return hosts.entrySet().stream()
-        .map(
-            each ->
-                "\n<p><b>%s</b> %s</p>\n"
-                    .formatted(
-                        who(each.getValue()), Markup.escape(each.getKey()).replace("\n", "<br>")))
+        .map(each -> paragraph("<b>" + who(each.getValue()) + "</b> ", each.getKey(), ""))
         .toList();
   }
 
@@ -379,7 +399,7 @@ public final class MarkdownReport extends FileReport {
             hosts.stream().map(HostName::value).sorted().collect(Collectors.joining(", ")));
   }
 
-  private static String text(EqualResults.Group group, AlreadyShown shown) {
+  private static Entry entry(EqualResults.Group group, AlreadyShown shown) {
     TaskResult result = group.result();
     String headline =
         "<b>%s</b> %s: %s%s"
@@ -403,6 +423,12 @@ public final class MarkdownReport extends FileReport {
                 + (change.origin() == Origin.NONE ? "" : " (" + change.origin().text() + ")"));
       }
     }
+    return new Entry(
+        List.of(result.place(), result.task()),
+        (cut, _) -> text(result, headline, cut.details(details)));
+  }
+
+  private static String text(TaskResult result, String headline, List<String> details) {
     if (details.isEmpty()) {
       return "\n<p>" + headline + "</p>\n";
     }

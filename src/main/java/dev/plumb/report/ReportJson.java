@@ -55,7 +55,7 @@ final class ReportJson {
         json.writeStringField("host", each.host().value());
         json.writeStringField("reason", each.reason());
         json.writeStringField("run", each.run());
-        json.writeStringField("command", NotUndone.command(List.of(each)));
+        json.writeStringField("command", NotUndone.command(List.of(each)).orElse(""));
         json.writeEndObject();
       }
       json.writeEndArray();
@@ -88,7 +88,7 @@ final class ReportJson {
       json.writeStringField("state", each.state().toString());
       json.writeBooleanField("failed", each.problem().isError());
       problem(json, each.problem());
-      json.writeStringField("command", each.command());
+      json.writeStringField("command", each.exactCommand().orElse(""));
       json.writeEndObject();
     }
     json.writeEndArray();

@@ -112,7 +112,7 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
     return Diagnostic.warning(
         "Undeclared things",
         Place.NONE,
-        "\"plumb prune\" removes them. To keep one, declare it, or name it in "
+        "A prune removes them. To keep one, declare it, or name it in "
             + Places.VARIABLE
             + ":\n    except: "
             + Places.asList(names)

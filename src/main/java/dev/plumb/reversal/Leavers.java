@@ -6,7 +6,9 @@ import dev.plumb.module.Resource;
 import dev.plumb.restore.Thing;
 import dev.plumb.shell.ShellQuote;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -40,18 +42,26 @@ final class Leavers {
    * names.
    */
   static Optional<String> command(Collection<List<Candidate>> found, Supplier<String> arguments) {
-    String names =
+    // A name overrides each reason to keep its account, on all hosts.
+    Map<String, Boolean> lacksOnlyName =
         found.stream()
             .flatMap(List::stream)
-            .filter(each -> isAccount(each) && !each.isForeign() && !each.now().isAbsent())
-            .filter(
-                each ->
-                    each.reasons().stream()
-                        .distinct()
-                        .toList()
-                        .equals(List.of(KeepRule.ONLY_BY_NAME.because())))
-            .map(each -> " --also " + ShellQuote.word("user " + each.now().name()))
-            .distinct()
+            .filter(each -> isAccount(each) && !each.now().isAbsent())
+            .collect(
+                Collectors.toMap(
+                    each -> each.now().name(),
+                    each ->
+                        !each.isForeign()
+                            && each.reasons().stream()
+                                .distinct()
+                                .toList()
+                                .equals(List.of(KeepRule.ONLY_BY_NAME.because())),
+                    Boolean::logicalAnd,
+                    LinkedHashMap::new));
+    String names =
+        lacksOnlyName.entrySet().stream()
+            .filter(Map.Entry::getValue)
+            .map(each -> " --also " + ShellQuote.word("user " + each.getKey()))
             .collect(Collectors.joining());
     return names.isEmpty()
         ? Optional.empty()

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,8 +190,11 @@ class FileReportsTest {
     report.accept(new Event.RunEnded(new TreeMap<>(), Duration.ZERO, false));
 
     assertThat(Files.readString(file))
-        .hasSizeBetween(60_000, MarkdownReport.DEFAULT_LIMIT)
-        .contains("</details>\n\n**Truncated:** 10 of 20 entries are missing here. SHA-256 of");
+        .hasSizeLessThanOrEqualTo(MarkdownReport.DEFAULT_LIMIT)
+        .contains(IntStream.range(0, 20).mapToObj("<b>node%d</b>"::formatted).toList())
+        .contains(
+            "(1 more line)",
+            "</details>\n\n**Truncated:** the longest details are shortened here. SHA-256 of");
   }
 
   @Test

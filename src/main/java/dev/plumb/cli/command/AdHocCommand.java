@@ -4,6 +4,7 @@ import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ReportOptions;
+import dev.plumb.cli.option.RunWords;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.PlaybookRunner;
 import dev.plumb.cli.run.RunModules;
@@ -14,7 +15,9 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.terminal.AdHocReport;
+import dev.plumb.shell.ShellQuote;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -57,8 +60,16 @@ public final class AdHocCommand implements Subcommand<AdHocCommand.Options> {
     if (!surplus.isEmpty()) {
       throw new BadInputException(
           "Unexpected argument",
-          "Write the command or the module's arguments after -a, in quotes:\n    plumb run %s -a '%s'"
-              .formatted(Flags.positionals(given).getFirst(), String.join(" ", surplus)));
+          "Write the command or the module's arguments after -a, in quotes:\n    plumb %s -a %s"
+              .formatted(
+                  ShellQuote.arguments(
+                      RunWords.withoutSettings(environment)
+                          .apply(RunWords.withoutOption(RunWords.of(given), "--args"))),
+                  ShellQuote.word(
+                      String.join(
+                          " ",
+                          Stream.concat(Flags.text(given, "--args").stream(), surplus.stream())
+                              .toList()))));
     }
     Mode mode = Flags.has(given, "--check") ? Mode.CHECK : Mode.APPLY;
     return new Options(

@@ -40,7 +40,8 @@ public final class RunWords {
           "--(inventory(-file)?|limit|extra-vars|connection|user|private-key|key-file|host-keys|become-(user|method)|ssh-(common|extra)-args|vault-id|[a-z]+-password-file|roles-path|module-path|ansible-content)");
 
   private static final Pattern WITHOUT_VALUE =
-      Pattern.compile("--(ansible(-plugins)?|become|safe|undo-on-failure|ask-[a-z-]+)");
+      Pattern.compile(
+          "--(ansible(-plugins)?|become|strict-templates|safe|undo-on-failure|ask-[a-z-]+)");
 
   private RunWords() {}
 
@@ -56,7 +57,9 @@ public final class RunWords {
       String setting = option.replaceFirst("^--", "").replace('-', '_');
       if (WITH_VALUE.matcher(option).matches() && i + 1 < words.size()) {
         String value = words.get(++i);
-        if (!ProjectSettings.words(setting, environment).contains(value)) {
+        // An option replaces all values of its setting.
+        if (!Set.copyOf(ProjectSettings.words(setting, environment))
+            .equals(Set.copyOf(values(words, option)))) {
           kept.addAll(List.of(option, value));
         }
       } else if (WITHOUT_VALUE.matcher(option).matches()
@@ -80,6 +83,14 @@ public final class RunWords {
       }
       return kept;
     };
+  }
+
+  /** Returns the words without an option that has a value. */
+  public static List<String> withoutOption(List<String> words, String option) {
+    return IntStream.range(0, words.size())
+        .filter(i -> !words.get(i).equals(option) && (i == 0 || !words.get(i - 1).equals(option)))
+        .mapToObj(words::get)
+        .toList();
   }
 
   /** Returns the values of an option among the words. */
@@ -109,7 +120,7 @@ public final class RunWords {
     return kept;
   }
 
-  static List<String> of(ParseResult given) {
+  public static List<String> of(ParseResult given) {
     List<String> words = new ArrayList<>();
     words.add(given.commandSpec().name());
     words.addAll(Flags.positionals(given));

@@ -8,6 +8,7 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Origin;
+import dev.plumb.engine.event.PrintedCommands;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.value.HostName;
@@ -28,7 +29,7 @@ import java.util.TreeSet;
 final class DifferenceFilter implements EventSink {
 
   private final ReportOptions.Differences counted;
-  private final EventSink next;
+  private final RunReports next;
 
   /** The number of results left out, by host and status. */
   private final Map<HostName, Map<Status, Integer>> leftOut = new HashMap<>();
@@ -36,7 +37,7 @@ final class DifferenceFilter implements EventSink {
   private final Set<String> ignored = new TreeSet<>();
   private final Set<String> unknown = new TreeSet<>();
 
-  DifferenceFilter(ReportOptions.Differences counted, EventSink next) {
+  DifferenceFilter(ReportOptions.Differences counted, RunReports next) {
     this.counted = counted;
     this.next = next;
   }
@@ -53,6 +54,7 @@ final class DifferenceFilter implements EventSink {
               reason(ended.result())
                   .<Event>map(
                       why -> {
+                        next.hide(ended.result());
                         if (!ended.isItem()) {
                           leftOut
                               .computeIfAbsent(ended.result().host(), _ -> new HashMap<>())
@@ -61,12 +63,18 @@ final class DifferenceFilter implements EventSink {
                         return new Event.TaskEnded(skipped(ended.result(), why), ended.isItem());
                       })
                   .orElse(event);
+          case Event.Warned(Diagnostic warning) ->
+              new Event.Warned(
+                  warning.withDetail(
+                      PrintedCommands.without(
+                          warning.detail(),
+                          command -> !leftOut.isEmpty() && command.startsWith("plumb apply "),
+                          "it would change more than this report shows")));
           case Event.RunEnded ended -> withoutLeftOut(ended);
           case Event.RunStarted _,
               Event.PlayStarted _,
               Event.TaskStarted _,
               Event.HostBusy _,
-              Event.Warned _,
               Event.LeftoversFound _,
               Event.Validated _ ->
               event;

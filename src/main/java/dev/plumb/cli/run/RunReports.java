@@ -276,6 +276,15 @@ final class RunReports implements EventSink, AutoCloseable {
         (text, hidden) -> screen.whileAsking(() -> environment.prompter().prompt(text, hidden)));
   }
 
+  /** Notes a result that the reports get only as skipped. */
+  void hide(TaskResult result) {
+    for (EventSink sink : sinks) {
+      if (sink instanceof DriftAdvice advice) {
+        advice.hide(result);
+      }
+    }
+  }
+
   void note(String line) {
     screen.print(List.of(line));
   }

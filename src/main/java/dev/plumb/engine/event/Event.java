@@ -50,7 +50,8 @@ public sealed interface Event {
    *
    * @param isBrief whether people get only their number, as after an apply
    * @param suggestion the variable that would make the listed places exclusive
-   * @param removal the command that removes the listed accounts
+   * @param removal the command that removes the listed accounts; the empty string if it has a
+   *     secret
    */
   record LeftoversFound(
       List<Leftover> leftovers,

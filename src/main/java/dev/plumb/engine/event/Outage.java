@@ -3,6 +3,8 @@ package dev.plumb.engine.event;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.value.HostName;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A service that an apply has left down, at least until its undo. Secrets are already masked.
@@ -52,6 +54,11 @@ public record Outage(
     return failure.summary().equals(problem.summary()) && failure.place().equals(problem.place());
   }
 
+  /** Returns its command, unless that has a mask. */
+  public Optional<String> exactCommand() {
+    return PrintedCommands.ifExact(command, UnaryOperator.identity());
+  }
+
   public boolean isDown() {
     return state == State.DOWN || state == State.ALREADY_DOWN;
   }
@@ -71,7 +78,8 @@ public record Outage(
               case DOWN ->
                   command.isEmpty()
                       ? "fails."
-                      : "is down. Remove the cause, then run there: " + command;
+                      : "is down. Remove the cause, then "
+                          + exactCommand().map("run there: "::concat).orElse("start it there.");
               case ALREADY_DOWN -> "is down, as before the run.";
               case BACK ->
                   command.isEmpty() ? "failed, and works again." : "went down, and runs again.";

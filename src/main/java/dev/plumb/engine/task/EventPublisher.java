@@ -9,6 +9,7 @@ import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
+import dev.plumb.engine.event.PrintedCommands;
 import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.ResultScope;
 import dev.plumb.engine.event.Status;
@@ -133,7 +134,7 @@ public final class EventPublisher {
   }
 
   private String maskedDetail(String detail) {
-    String filtered = redaction.filter(detail);
+    String filtered = PrintedCommands.onlyExact(redaction.filter(detail), redaction::apply);
     Matcher log = LOG.matcher(filtered);
     int start = log.find() ? filtered.indexOf('\n', log.end()) : -1;
     if (start < 0) {
@@ -160,14 +161,15 @@ public final class EventPublisher {
                   warning.summary(),
                   warning.place(),
                   redaction.apply(warning.context()),
-                  redaction.filter(warning.detail())));
+                  PrintedCommands.onlyExact(redaction.filter(warning.detail()), redaction::apply)));
       case Event.LeftoversFound(var all, boolean isBrief, var suggestion, var removal) ->
           new Event.LeftoversFound(
               all.stream().map(each -> each.map(this::withoutSecrets)).toList(),
               isBrief,
               suggestion.map(
                   text -> text.lines().map(this::withoutSecrets).collect(Collectors.joining("\n"))),
-              removal.map(this::withoutSecrets));
+              removal.map(
+                  command -> PrintedCommands.ifExact(command, this::withoutSecrets).orElse("")));
       case Event.Validated(var all) ->
           new Event.Validated(
               all.stream()

@@ -51,7 +51,7 @@ final class LastLines {
       lines.set(0, first + (first.endsWith(".") ? " " : ". ") + lines.getFirst());
     }
     if (!kept.isEmpty()) {
-      lines.add("To undo: " + NotUndone.command(kept));
+      lines.add(NotUndone.advice(kept));
     }
     return lines;
   }

@@ -116,7 +116,12 @@ public final class TerminalReport implements EventSink {
         found
             .removal()
             .ifPresent(
-                command -> print(List.of("To remove the accounts for good:", "    " + command)));
+                command ->
+                    print(
+                        command.isEmpty() || !showsAll()
+                            ? List.of(
+                                "To remove the accounts for good, name them in a prune with --also.")
+                            : List.of("To remove the accounts for good:", "    " + command)));
         printLeftovers(
             Leftover.select(found.leftovers(), false),
             "undeclared",
@@ -315,7 +320,7 @@ public final class TerminalReport implements EventSink {
     }
     effects.ifPresent(summary -> lines.addAll(summary.paragraph()));
     // Scripts read the last lines.
-    advice.ifPresent(answers -> lines.addAll(answers.paragraph()));
+    advice.ifPresent(answers -> lines.addAll(answers.paragraph(ended)));
     Recap recap = new Recap(ended.hosts(), excused);
     if (otherRecap.isEmpty()) {
       lines.addAll(LeftoverLines.summary(briefLeftovers));
@@ -364,6 +369,10 @@ public final class TerminalReport implements EventSink {
   /** Prints effects before the recap. */
   public void endWith(EffectSummary summary) {
     effects = Optional.of(summary);
+  }
+
+  private boolean showsAll() {
+    return advice.map(DriftAdvice::showsAll).orElse(true);
   }
 
   /** Prints the answers to drift before the recap. */
