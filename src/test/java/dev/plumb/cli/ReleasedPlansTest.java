@@ -210,4 +210,31 @@ class ReleasedPlansTest {
     String signature = HexFormat.of().formatHex(mac.doFinal(content.getBytes(UTF_8)));
     return project.write(name, content + "{\"hmac_sha256\":\"" + signature + "\"}\n");
   }
+
+  @Test
+  void advisesAnUpgradeForAPlanOfANewerVersion() throws Exception {
+    project.run(
+        "plan",
+        "- file: {path: %s/one, state: directory}".formatted(BASE),
+        "-o",
+        project.path("now.plan"));
+    String newer =
+        withOtherCommands()
+            .replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"0.100.0\",\"more\":1");
+
+    assertThat(check(signed("same.plan", newer))).as(project::output).isEqualTo(2);
+    assertThat(
+            check(
+                signed(
+                    "digest.plan", newer.replace("\"digests\":{", "\"digests\":{\"more\":\"0\","))))
+        .isEqualTo(6);
+    assertThat(project.output()).containsOnlyOnce("upgrade plumb");
+    assertThat(
+            check(
+                signed(
+                    "option.plan",
+                    newer.replace("\"--connection\"", "\"--more\",\"--connection\""))))
+        .isNotIn(0, 2);
+    assertThat(project.output()).contains("upgrade plumb");
+  }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans of releases that show, mask or predict their changes in another way than this version. */
 class ReleasedReviewsTest {
@@ -71,6 +73,7 @@ class ReleasedReviewsTest {
   @ParameterizedTest
   @CsvSource({
     "0.5.0/files.plan, --diff",
+    "0.5.0/assemble.plan, --allow-declared",
     "0.6.0/files.plan, --diff",
     "0.6.0/files.plan, --allow-declared"
   })
@@ -83,5 +86,54 @@ class ReleasedReviewsTest {
     assertThat(check("0.6.0/values.plan", "--diff")).as(project::output).isEqualTo(2);
     assertThat(project.output())
         .contains("+2027-01-02T07:50:46.384485 1798876246 1798876246 503125090");
+  }
+
+  /** Makes a new plan, and checks it against a reviewed one. */
+  private int deploy(String playbook, String reviewed) throws IOException {
+    project.write("reviewed/plan", Files.readString(SAMPLES.resolve(reviewed)));
+    project.plumb(
+        "plan",
+        SAMPLES.resolve(playbook).toString(),
+        "--inventory=localhost,",
+        "--connection=local",
+        "--ansible",
+        "-o",
+        project.path("plan"));
+    return project.plumb(
+        "apply",
+        "--check",
+        "--allow-declared",
+        "--reviewed=reviewed",
+        "--plan",
+        project.path("plan"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "files.yml, 0.5.0/files.plan",
+    "files.yml, 0.6.0/files.plan",
+    "0.5.0/assemble.yml, 0.5.0/assemble.plan"
+  })
+  void countsAPlanAsReviewed(String playbook, String plan) throws IOException {
+    assertThat(deploy(playbook, plan)).as(project::output).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.5.0/files.plan", "0.6.0/files.plan"})
+  void countsNoOtherArgumentsAndNoOtherState(String plan) throws IOException {
+    project.variables.putAll(Map.of("TEXT", "other", "DB_PASSWORD", "blue-kettle-8"));
+    sh("echo edited >private; echo edited >b");
+
+    assertThat(deploy("files.yml", plan)).isEqualTo(6);
+    assertThat(project.output())
+        .contains("a new file", "a private file", "a template", "(item b)")
+        .doesNotContain("a link", "a key", "(item a)");
+  }
+
+  @Test
+  void refusesAnAssemblyOverAFileThatThePlanDidNotFind() {
+    sh("echo edited >new");
+
+    assertThat(check("0.5.0/assemble.plan", "--allow-declared")).isEqualTo(6);
   }
 }

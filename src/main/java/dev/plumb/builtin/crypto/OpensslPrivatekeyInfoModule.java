@@ -9,6 +9,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -26,7 +27,8 @@ import java.util.stream.Stream;
 
 /** Reports the public part of a private key, which itself stays on the host. */
 public final class OpensslPrivatekeyInfoModule
-    implements TaskModule<OpensslPrivatekeyInfoModule.Spec, OpensslPrivatekeyInfoModule.Found> {
+    implements TaskModule<OpensslPrivatekeyInfoModule.Spec, OpensslPrivatekeyInfoModule.Found>,
+        ChangesNothing {
 
   record Spec(
       @Arg(doc = "The file of the key.", example = "/etc/ssl/private/web.key")

@@ -10,6 +10,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
@@ -24,7 +25,8 @@ import java.util.Optional;
 
 /** Reports the fields of a certificate. */
 public final class X509CertificateInfoModule
-    implements TaskModule<X509CertificateInfoModule.Spec, X509CertificateInfoModule.Found> {
+    implements TaskModule<X509CertificateInfoModule.Spec, X509CertificateInfoModule.Found>,
+        ChangesNothing {
 
   record Spec(
       @Arg(

@@ -7,6 +7,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -21,7 +22,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads entries of the host's user, group and name databases as facts. */
-public final class GetentModule implements TaskModule<GetentModule.Spec, List<String>> {
+public final class GetentModule
+    implements TaskModule<GetentModule.Spec, List<String>>, ChangesNothing {
 
   record Spec(
       @Arg(

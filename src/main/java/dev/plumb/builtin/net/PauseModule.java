@@ -7,6 +7,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.module.internal.TimedResult;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -21,7 +22,9 @@ import java.util.Set;
 
 /** Waits for a time, or for an answer of the person who runs plumb. */
 public final class PauseModule
-    implements TaskModule<PauseModule.Spec, PauseModule.None>, TimedResult<PauseModule.Spec> {
+    implements TaskModule<PauseModule.Spec, PauseModule.None>,
+        TimedResult<PauseModule.Spec>,
+        ChangesNothing {
 
   record Spec(
       @Arg(doc = "The time to wait, in seconds.", example = "10") Optional<Duration> seconds,

@@ -20,6 +20,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -140,7 +141,7 @@ public final class UriModule
       @Canonical.Added Permissions access,
       @Canonical.Added FileLabels labels,
       @Canonical.Added Language language)
-      implements LabelledModule.Labelled {
+      implements ChangesNothing.ByArguments, LabelledModule.Labelled {
 
     boolean negotiatesLogin() {
       return urlUsername.isPresent()
@@ -233,6 +234,11 @@ public final class UriModule
     }
 
     /** Whether a probe sends the request: it only reads, and no guard or file is involved. */
+    @Override
+    public boolean changesNothing() {
+      return method.isSafe() && isQuestion();
+    }
+
     boolean isQuestion() {
       return dest.isEmpty()
           && creates.isEmpty()

@@ -6,6 +6,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.module.internal.Reconnects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
@@ -14,7 +15,8 @@ import java.time.Duration;
 
 /** Waits until plumb can log in to the host. */
 public final class WaitForConnectionModule
-    implements TaskModule<WaitForConnectionModule.Spec, WaitForConnectionModule.None> {
+    implements TaskModule<WaitForConnectionModule.Spec, WaitForConnectionModule.None>,
+        ChangesNothing {
 
   record Spec(
       @Arg(doc = "How long to try, in seconds.", example = "300", defaultValue = "600")

@@ -8,6 +8,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -37,7 +38,8 @@ import java.util.stream.Stream;
  * Waits until a port accepts connections or a path exists. Changes nothing; when the first probe
  * finds the condition met, no time is lost.
  */
-public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitForModule.State> {
+public final class WaitForModule
+    implements TaskModule<WaitForModule.Spec, WaitForModule.State>, ChangesNothing {
 
   /** What to wait for. */
   enum Awaited {

@@ -70,6 +70,9 @@ public interface PlanGuard {
   /** Called for the old and the new text of a file that a task copies from a tree on its host. */
   default void showsCopy(HostName host, String path, List<Bytes> texts) {}
 
+  /** Called in a check before the unknown result of a call that cannot change a host. */
+  default void onlyReads(HostName host, TaskInstance task) {}
+
   /** Called in a check for an include whose tasks are not known yet. */
   default void hasUnknownTasks() {}
 

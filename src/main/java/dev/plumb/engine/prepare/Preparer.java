@@ -19,6 +19,7 @@ import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.AsksVersions;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.project.playbook.Loop;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
@@ -273,6 +274,15 @@ public final class Preparer {
         .find(instance.task().module())
         .filter(entry -> entry.module() instanceof ReadOnlyModule)
         .isPresent();
+  }
+
+  /** As {@link #isReadOnly}, and also for a module that waits for something or tests it. */
+  public boolean changesNothing(TaskInstance instance) {
+    return isReadOnly(instance)
+        || modules
+            .find(instance.task().module())
+            .filter(entry -> entry.module() instanceof ChangesNothing)
+            .isPresent();
   }
 
   /** Returns whether the probe of a task's module is harmless even if the task does not run. */

@@ -6,6 +6,7 @@ import dev.plumb.engine.predict.Reasons;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.Query;
+import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.internal.Housekeeping;
@@ -82,7 +83,7 @@ final class CheckModeCalls {
   }
 
   private static Outcome unknown(String more) {
-    return Outcome.unknownUntilApply("it depends on ansible_check_mode" + more)
+    return Outcome.unknownUntilApply(RunVars.UNKNOWN_CHECK_MODE + more)
         .because(ResultCause.Kind.CHECK_MODE);
   }
 

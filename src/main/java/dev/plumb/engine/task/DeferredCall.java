@@ -33,8 +33,11 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
     if (written.include().isPresent()) {
       include();
     } else if (!task.context().preparer().isReadOnly(task.instance()) && !written.neverChanges()) {
-      addPossibleChanges(written);
-      if (task.context().inputs().needsAllFiles()) {
+      ReadingCall reading = new ReadingCall(task, index, item);
+      if (!reading.isLeftToApply()) {
+        addPossibleChanges(written);
+      }
+      if (task.context().inputs().needsAllFiles() && !reading.onlyReads()) {
         task.outcomes().mayCall(index);
       }
     }

@@ -296,15 +296,17 @@ public final class TaskOutcomes {
 
   /** Notes the call that an item makes if its unknown condition holds. */
   void mayCall(int index) {
+    callIfReached(index).ifPresentOrElse(events::mayCall, events::hasUnknownArguments);
+  }
+
+  Optional<ModuleCall<?, ?>> callIfReached(int index) {
     if (ifReached == null) {
       ifReached =
           on.context().preparer().prepareAsIfReached(on.instance(), on.host().vars()).items();
     }
-    if (index < ifReached.size()
-        && ifReached.get(index) instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-      events.mayCall(call);
-    } else {
-      events.hasUnknownArguments();
-    }
+    return index < ifReached.size()
+            && ifReached.get(index) instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+        ? Optional.of(call)
+        : Optional.empty();
   }
 }

@@ -68,9 +68,10 @@ public final class TaskRun {
                   i,
                   version != context.preparer().inputs().version());
       Optional<PreparedTask.Item> inApply = checkMode.resolve(i, item);
+      ReadingCall reading = new ReadingCall(task, i, item);
       item = inApply.orElse(item);
       Outcome found = item(i, item, items.subList(i + 1, items.size()));
-      Outcome outcome = inApply.isPresent() ? checkMode.reported(found) : found;
+      Outcome outcome = reading.reported(inApply.isPresent() ? checkMode.reported(found) : found);
       task.outcomes().itemEnded(prepared, item, outcome);
       if (endsLoop(outcome)
           || (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)

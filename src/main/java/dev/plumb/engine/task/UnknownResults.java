@@ -47,6 +47,7 @@ public final class UnknownResults {
   private final Map<TaskInstance, Set<TaskInstance>> consequences = new LinkedHashMap<>();
   private Optional<Set<TaskInstance>> lastPossibleFailure = Optional.empty();
   private boolean mayHaveEnded;
+  private boolean hasUnknownCheckMode;
 
   UnknownResults(HostVars vars, HostHandlers handlers, Supplier<BlockState> blocks) {
     this.vars = vars;
@@ -56,6 +57,15 @@ public final class UnknownResults {
 
   void beginPlay() {
     mayHaveEnded = false;
+  }
+
+  /** Notes a call that depends on {@code ansible_check_mode}, in the check of a plan. */
+  void addUnknownCheckMode() {
+    hasUnknownCheckMode = true;
+  }
+
+  boolean hasUnknownCheckMode() {
+    return hasUnknownCheckMode;
   }
 
   /** Notes that an apply may end the play here. */

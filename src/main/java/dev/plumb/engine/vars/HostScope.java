@@ -129,7 +129,10 @@ public final class HostScope implements Scope {
   private VaryingValues varying(Optional<Supplier<String>> purpose) {
     return run.kept().isEmpty()
         ? VaryingValues.FRESH
-        : new KeptRendering(run.kept().get(), purpose);
+        : new KeptRendering(
+            run.kept().get(),
+            task.map(each -> each.location().place()).orElse(Place.NONE),
+            purpose);
   }
 
   @Override
@@ -182,6 +185,9 @@ public final class HostScope implements Scope {
   public Optional<Value> lookup(String name) {
     Optional<Value> found = strongest(name);
     noteUse(name, found);
+    if (varying instanceof KeptRendering kept) {
+      kept.noteVariable(name);
+    }
     return run.mergesMappings()
             && found.orElse(null) instanceof Value.Entries mapping
             && !RunVars.MAGIC_VARIABLES.contains(name)

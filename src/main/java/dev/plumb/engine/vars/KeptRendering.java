@@ -1,5 +1,6 @@
 package dev.plumb.engine.vars;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.language.function.VaryingValues;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,20 +14,26 @@ import java.util.random.RandomGenerator;
 final class KeptRendering implements VaryingValues {
 
   private final KeptValues kept;
+  private final Place task;
   private final Optional<Supplier<String>> purpose;
   private int draws;
 
   /**
    * @param purpose identifies the call that is rendered; if empty, random values are not kept
    */
-  KeptRendering(KeptValues kept, Optional<Supplier<String>> purpose) {
+  KeptRendering(KeptValues kept, Place task, Optional<Supplier<String>> purpose) {
+    this.task = task;
     this.kept = kept;
     this.purpose = purpose;
   }
 
   @Override
   public Optional<Instant> time() {
-    return Optional.of(kept.time());
+    return kept.time(task);
+  }
+
+  void noteVariable(String name) {
+    kept.noteVariable(task, name);
   }
 
   @Override
@@ -41,7 +48,7 @@ final class KeptRendering implements VaryingValues {
 
   @Override
   public String output(String command, Supplier<String> run) {
-    return kept.output(command, run);
+    return kept.output(task, command, run);
   }
 
   @Override

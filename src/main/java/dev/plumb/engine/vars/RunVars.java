@@ -52,6 +52,9 @@ public final class RunVars {
 
   static final String CHECK_MODE = "ansible_check_mode";
 
+  /** Why a plan does not know a call. */
+  public static final String UNKNOWN_CHECK_MODE = "it depends on " + CHECK_MODE;
+
   /** Names that only plumb sets. */
   public static final Set<String> MAGIC_VARIABLES =
       Set.of(
@@ -233,7 +236,7 @@ public final class RunVars {
       return Value.bool(checkMode);
     }
     hasHiddenCheckMode = true;
-    return new Value.Unknown("it depends on " + CHECK_MODE, Place.NONE);
+    return new Value.Unknown(UNKNOWN_CHECK_MODE, Place.NONE);
   }
 
   /** Returns whether a call has found {@code ansible_check_mode} unknown. */

@@ -96,7 +96,7 @@ final class OtherCertainty {
               || (certain.contains(declared)
                   && then.stream()
                       .map(Reported::of)
-                      .anyMatch(Reported.of(call.reported())::equals));
+                      .anyMatch(Reported.of(call.reported())::matches));
       if (!fits) {
         return false;
       }

@@ -21,7 +21,8 @@ record PlanChecks(
     Supplier<LiveInventory> inventory,
     PlanKey key,
     String version,
-    Optional<PlanValues> values) {
+    Optional<PlanValues> values,
+    MaskedNames names) {
 
   /** The finest step of a clock that a command commonly prints. */
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -33,7 +34,7 @@ record PlanChecks(
 
   /** Returns a recorder that has the inputs, and awaits its check. */
   PlanRecorder recorder(LiveInventory hosts, boolean makesAssumptions) {
-    PlanRecorder recorder = new PlanRecorder(key, version, values, makesAssumptions);
+    PlanRecorder recorder = new PlanRecorder(key, version, values, names, makesAssumptions);
     recorder.inputs(playbooks, hosts.current(), runner.options());
     return recorder;
   }
@@ -51,11 +52,10 @@ record PlanChecks(
     return recorder;
   }
 
-  /** Returns a check with the present time in place of the plan's. */
-  PlanRecorder checkAtPresent() {
+  /** Returns checks with the present time in place of the plan's. */
+  PlanChecks atPresent() {
     return new PlanChecks(
-            runner, playbooks, inventory, key, version, values.map(PlanValues::atPresent))
-        .check(false);
+        runner, playbooks, inventory, key, version, values.map(PlanValues::atPresent), names);
   }
 
   /** Repeats a check, and returns the names of the tasks that get other arguments. */

@@ -3,7 +3,6 @@ package dev.plumb.tool.savedplan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.process.ExitStatus;
-import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.RefusedException;
 import dev.plumb.project.inventory.LiveInventory;
 import java.util.ArrayList;
@@ -17,6 +16,20 @@ import org.jspecify.annotations.Nullable;
 /** Checks the hosts again, and refuses a plan unless the check finds what the plan has recorded. */
 record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
 
+  /** Returns a check with the present time, which may differ from the plan. */
+  PlanRecorder checkAtPresent() {
+    LiveInventory hosts = checks.inventory().get();
+    PlanRecorder present = checks.atPresent().recorder(hosts, false);
+    requireSameInputs(present, hosts);
+    checks.run(hosts, present);
+    return present;
+  }
+
+  boolean isEqual(PlanRecorder check) {
+    return check.digests().equals(plan.digests())
+        && check.declarations().equals(plan.declarations());
+  }
+
   /** Returns the check, which is equal to the plan. */
   PlanRecorder check(boolean makesAssumptions) {
     LiveInventory hosts = checks.inventory().get();
@@ -26,12 +39,14 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
     Map<String, String> current = now.digests();
     TreeSet<String> names = new TreeSet<>(plan.digests().keySet());
     names.addAll(current.keySet());
-    if (!plan.version().equals(ProcessEnvironment.version())) {
+    if (!plan.isOfThisVersion()) {
       Set<String> housekeeping = PlanOfOtherVersion.housekeeping(plan);
       names.removeIf(
           name ->
               !current.containsKey(name)
                   && housekeeping.contains(name.replaceFirst(", run \\d+$", "")));
+      // Only a copy whose lines a version shows has a digest.
+      names.removeIf(name -> name.startsWith(PlanRecorder.COPY) && !current.containsKey(name));
       names.removeAll(new OtherCertainty(plan, now).reconcile());
       names.removeAll(sameButForCommands(now));
     }

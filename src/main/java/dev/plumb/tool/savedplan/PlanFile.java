@@ -18,11 +18,13 @@ import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * A saved plan: a line with its digests, the events of the check as in the JSONL report, and a line
@@ -46,6 +48,8 @@ record PlanFile(
     Optional<Value.Entries> values,
     Optional<Value.Entries> assuming,
     List<String> events) {
+
+  static final String OTHER_VERSION = "Plan of another version";
 
   private static final int FORMAT = 1;
   private static final int MAX_BYTES = 100 << 20;
@@ -84,7 +88,7 @@ record PlanFile(
   /** Reads a plan to show it, and verifies it if the key is here; otherwise warns. */
   static PlanFile read(Path file, ProcessEnvironment environment) {
     Optional<PlanKey> key = PlanKey.find(environment);
-    PlanFile plan = parse(file, key, Optional.empty());
+    PlanFile plan = parse(file, key, Optional.empty()).warnIfNewer(file, environment);
     if (key.isEmpty()) {
       environment.printProblems(
           List.of(
@@ -119,11 +123,38 @@ record PlanFile(
     if (major(plan.version) > major(version)) {
       throw new RefusedException(
           ExitStatus.REFUSED,
-          "Plan of another version",
-          "plumb %s made the plan, but this is plumb %s. Make a new plan."
+          OTHER_VERSION,
+          "plumb %s made the plan, but this is plumb %s. Upgrade plumb, or make a new plan."
               .formatted(plan.version, version));
     }
     return plan;
+  }
+
+  boolean isOfThisVersion() {
+    return version.equals(ProcessEnvironment.version());
+  }
+
+  /** A newer plumb can add options, digests and results within the same format. */
+  PlanFile warnIfNewer(Path file, ProcessEnvironment environment) {
+    if (Arrays.compare(numbers(version), numbers(ProcessEnvironment.version())) > 0) {
+      environment.printProblems(
+          List.of(
+              Diagnostic.warning(
+                  OTHER_VERSION,
+                  Place.NONE,
+                  "plumb %s made %s, but this is plumb %s, which may not read all of it. If the plan is refused or incomplete, upgrade plumb."
+                      .formatted(version, file, ProcessEnvironment.version()))));
+    }
+    return this;
+  }
+
+  private static int[] numbers(String version) {
+    return Pattern.compile("\\d{1,9}")
+        .matcher(version)
+        .results()
+        .limit(3)
+        .mapToInt(number -> Integer.parseInt(number.group()))
+        .toArray();
   }
 
   private static int major(String version) {
@@ -220,7 +251,7 @@ record PlanFile(
     if (!format.equals(String.valueOf(FORMAT))) {
       throw new RefusedException(
           ExitStatus.REFUSED,
-          "Plan of another version",
+          OTHER_VERSION,
           "The plan %s has the format %s, but this plumb reads the format %d. Upgrade plumb, or make a new plan."
               .formatted(file, format, FORMAT));
     }

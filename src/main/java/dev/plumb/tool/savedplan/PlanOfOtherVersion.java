@@ -7,11 +7,15 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.remote.Step;
 import dev.plumb.report.RecordedEvents;
+import dev.plumb.value.Secret;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +45,29 @@ final class PlanOfOtherVersion {
               .toList());
     }
 
+    /** Versions differ in what they mask. */
+    boolean matches(Reported other) {
+      return status == other.status
+          && changes.size() == other.changes.size()
+          && IntStream.range(0, changes.size())
+              .allMatch(
+                  i ->
+                      MaskedNames.match(
+                          changes.get(i).toString(), other.changes.get(i).toString()));
+    }
+
+    Reported withAnyNewContent() {
+      return new Reported(
+          status,
+          changes.stream()
+              .map(
+                  change ->
+                      change.get(0).equals("content")
+                          ? List.of(change.get(0), change.get(1), Secret.MASK)
+                          : change)
+              .toList());
+    }
+
     Reported asUnknown() {
       return new Reported(
           Status.UNKNOWN,
@@ -58,11 +85,18 @@ final class PlanOfOtherVersion {
   private final Map<String, PlanRecorder.Result> results;
   private final Map<String, List<Reported>> reportedThen;
   private final Map<String, List<Reported>> reportedNow;
+  private final Map<String, List<String>> namesByArguments = new HashMap<>();
 
   PlanOfOtherVersion(PlanFile plan, PlanRecorder now) {
     this.plan = plan;
     this.now = now;
     this.results = now.results();
+    plan.declarations()
+        .forEach(
+            (name, digest) ->
+                namesByArguments
+                    .computeIfAbsent(digest, _ -> new ArrayList<>())
+                    .add(name.replaceFirst(", run \\d+$", "")));
     this.reportedThen = byName(rows(plan));
     this.reportedNow =
         byName(
@@ -138,6 +172,7 @@ final class PlanOfOtherVersion {
         wasUnknown
             ? List.of(Status.UNKNOWN, Status.CHANGED).contains(result.reported().status())
             : isSame(
+                result,
                 reportedThen.getOrDefault(row, List.of()),
                 reportedNow.getOrDefault(row, List.of()));
     if (!sameChanges) {
@@ -154,12 +189,56 @@ final class PlanOfOtherVersion {
     return wasUnknown ? Verdict.DIFFERENT : Verdict.UNPROVEN;
   }
 
+  /** Returns whether the plan has shown a result to its reviewer, among any others. */
+  boolean shows(PlanRecorder.Result result) {
+    Reported reported = Reported.of(result.reported());
+    return namesByArguments.getOrDefault(result.declaration().orElse(""), List.of()).stream()
+        .filter(name -> MaskedNames.match(name, PlanRecorder.name(result.reported())))
+        .flatMap(name -> reportedThen.getOrDefault(name, List.of()).stream())
+        .anyMatch(
+            then ->
+                (then.status() == Status.UNKNOWN && then.changes().isEmpty())
+                    || isSame(result, List.of(then), List.of(reported)));
+  }
+
   /** A newer version may also be less certain of the same changes. */
-  private static boolean isSame(List<Reported> then, List<Reported> now) {
-    return then.size() == now.size()
-        && IntStream.range(0, now.size())
+  private boolean isSame(PlanRecorder.Result result, List<Reported> then, List<Reported> found) {
+    List<Reported> planned =
+        assemblesPendingFiles(result.reported())
+            ? then.stream().map(Reported::withAnyNewContent).toList()
+            : then;
+    return planned.size() == found.size()
+        && IntStream.range(0, found.size())
             .allMatch(
-                i -> then.get(i).equals(now.get(i)) || then.get(i).asUnknown().equals(now.get(i)));
+                i ->
+                    planned.get(i).matches(found.get(i))
+                        || planned.get(i).asUnknown().matches(found.get(i)));
+  }
+
+  /**
+   * The versions that kept no values showed an assembled file without the plan's changes of its
+   * fragments.
+   */
+  private boolean assemblesPendingFiles(TaskResult task) {
+    return plan.values().isEmpty()
+        && task.module().endsWith("assemble")
+        && pathsOf(task, "src")
+            .anyMatch(
+                directory ->
+                    results.values().stream()
+                        .map(PlanRecorder.Result::reported)
+                        .takeWhile(earlier -> !earlier.equals(task))
+                        .filter(earlier -> earlier.target().equals(task.target()))
+                        .flatMap(earlier -> pathsOf(earlier, "dest|path"))
+                        .anyMatch(path -> path.startsWith(directory)));
+  }
+
+  /** Returns the values of some arguments, each with a final slash. */
+  private static Stream<String> pathsOf(TaskResult task, String arguments) {
+    return Pattern.compile("(?m)^  (?:" + arguments + "): (.*?)/?$")
+        .matcher(task.declared().orElse(""))
+        .results()
+        .map(found -> found.group(1) + "/");
   }
 
   /** A template file can use any value, and the digest of a file with a secret is hidden. */

@@ -44,7 +44,10 @@ final class PlanPermissions implements PlanGuard, InputObserver {
   }
 
   RunHooks hooks() {
-    return RunHooks.NONE.withGuard(this).withInputs(this).keeping(check.values());
+    return RunHooks.NONE
+        .withGuard(this)
+        .withInputs(this)
+        .keeping(check.values().map(PlanValues::forApply));
   }
 
   /** Returns whether the apply has begun a change. */

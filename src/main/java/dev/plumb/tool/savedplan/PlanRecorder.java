@@ -60,12 +60,15 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     }
   }
 
+  static final String COPY = "the copy to ";
+
   private static final String FILE = "the file ";
   private static final String HOST_VARS = "the inventory variables of ";
   private static final String EXTRA_VARS = "the variables of the command line";
 
   private final PlanKey key;
   private final Optional<PlanValues> values;
+  private final MaskedNames maskedNames;
   private final boolean makesAssumptions;
   private final boolean hasOlderVariables;
   private final boolean showsCredentials;
@@ -79,8 +82,11 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   /** The tasks of calls with an unknown condition, by a digest of their host and arguments. */
   private final Map<String, String> conditionalCalls = new HashMap<>();
 
-  /** The tasks by a digest of their host and change, which another plan can have too. */
-  private final Map<String, String> changeDigests = new HashMap<>();
+  /** The results by a digest of their host and change, which another plan can have too. */
+  private final Map<String, Result> changeDigests = new HashMap<>();
+
+  /** The hosts and tasks whose next result is of a call that only reads. */
+  private final Set<List<Object>> reading = new HashSet<>();
 
   private final Set<HostName> withChanges = new HashSet<>();
 
@@ -99,7 +105,13 @@ final class PlanRecorder implements PlanGuard, InputObserver {
    * @param values empty for a plan of a version that kept none
    * @param makesAssumptions whether the check makes each {@link Assumption}, or none
    */
-  PlanRecorder(PlanKey key, String version, Optional<PlanValues> values, boolean makesAssumptions) {
+  PlanRecorder(
+      PlanKey key,
+      String version,
+      Optional<PlanValues> values,
+      MaskedNames maskedNames,
+      boolean makesAssumptions) {
+    this.maskedNames = maskedNames;
     this.values = values;
     this.makesAssumptions = makesAssumptions;
     this.hasOlderVariables = version.matches("0\\.[12]\\..*");
@@ -141,9 +153,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   public synchronized void showsCopy(HostName host, String path, List<Bytes> texts) {
     // The versions that kept no values showed no such lines.
     if (values.isPresent()) {
-      digests.put(
-          "the copy to %s on %s".formatted(path, host),
-          digest(texts.stream().map(Bytes::sha256).toList()));
+      digests.put(COPY + path + " on " + host, digest(texts.stream().map(Bytes::sha256).toList()));
     }
   }
 
@@ -275,10 +285,16 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   @Override
   public synchronized void ended(
       TaskInstance instance,
-      TaskResult result,
+      TaskResult found,
       List<Change> changes,
       Optional<List<Object>> declaration) {
     Task task = instance.task();
+    TaskResult result = found.named(maskedNames.inPlan(found.place(), found.task()));
+    boolean onlyReads = reading.remove(List.of(result.host(), instance));
+    // A result with a cause is not known, also if it is reported as skipped.
+    if (declaration.map(all -> !all.isEmpty()).orElse(result.cause().isEmpty())) {
+      values.ifPresent(kept -> kept.uses().addKnown(instance));
+    }
     source(result.place());
     ran.add(task);
     // Those of include_vars are in another file.
@@ -321,23 +337,36 @@ final class PlanRecorder implements PlanGuard, InputObserver {
             : Housekeeping.without(changes);
     digests.put(unique, result.status() + " " + digest(List.of(certain, declared)));
     boolean isSumOfLoop = declaration.filter(List::isEmpty).isPresent();
-    results.put(unique, new Result(instance, result, changes, declared, isSumOfLoop));
+    Result recorded = new Result(instance, result, changes, declared, isSumOfLoop);
+    results.put(unique, recorded);
     hasUnknown |= result.status() == Status.UNKNOWN;
-    if (!isSumOfLoop && !result.printsMessage()) {
+    if (!isSumOfLoop && !result.printsMessage() && !onlyReads) {
       // Steps say all that happens, so a list of packages may have grown by another plan's.
       boolean hasSteps = certain.stream().anyMatch(change -> !change.steps().isEmpty());
       Optional<List<Object>> context =
           declaration.map(all -> hasSteps ? all.subList(1, all.size()) : all);
       changeDigests.put(
-          "change " + digest(List.of(result.host(), result.task(), certain, context)), name);
+          "change " + digest(List.of(result.host(), result.task(), certain, context)), recorded);
     }
   }
 
   /** Returns the tasks that may change a host, by the digests of what a reviewer approves. */
   synchronized Map<String, String> approvals() {
     Map<String, String> all = new TreeMap<>(conditionalCalls);
-    all.putAll(changeDigests);
+    changeDigests.forEach((digest, result) -> all.put(digest, name(result.reported())));
     return all;
+  }
+
+  /**
+   * Returns the result of one of the {@link #approvals}; a call with an unknown condition has none.
+   */
+  synchronized Optional<Result> resultOf(String approval) {
+    return Optional.ofNullable(changeDigests.get(approval));
+  }
+
+  @Override
+  public synchronized void onlyReads(HostName host, TaskInstance task) {
+    reading.add(List.of(host, task));
   }
 
   /** Returns the name of the digest of a result; a repeated one gets a number as well. */
@@ -474,7 +503,9 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   }
 
   @Override
-  public synchronized void mayCall(HostName host, String task, ModuleCall<?, ?> call) {
+  public synchronized void mayCall(HostName host, String name, ModuleCall<?, ?> call) {
+    String task = maskedNames.inPlan(call.instance().task().location().place(), name);
+    values.ifPresent(kept -> kept.uses().addKnown(call.instance()));
     conditionalCalls.put(
         "if reached " + digest(List.of(host, task, call.declaration())),
         "the task \"%s\" on %s".formatted(task, host));

@@ -43,7 +43,9 @@ public sealed interface PlanUse {
 
     /** Returns the words of the command line that made the plan. */
     public List<String> arguments(ProcessEnvironment environment) {
-      return PlanFile.readVerified(file, approved, environment).arguments();
+      return PlanFile.readVerified(file, approved, environment)
+          .warnIfNewer(file, environment)
+          .arguments();
     }
   }
 }

@@ -1,15 +1,18 @@
 package dev.plumb.tool.savedplan;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.vars.KeptValues;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -25,6 +28,8 @@ final class PlanValues implements KeptValues {
       Pattern.compile(
           "\\s*(TZ=\\S+\\s+)?(/usr)?(/bin/)?date(?!.*\\s(-u?[rf]|--(ref|f)))(\\s[^;&|`$<>\n]*)?\\s*");
 
+  private static final String NOW = "the time";
+
   private final PlanKey key;
   private final String nonce;
   private final Instant time;
@@ -33,6 +38,8 @@ final class PlanValues implements KeptValues {
   /** The outputs of date, by the digests of their commands. */
   private final Map<String, Value> dates = new ConcurrentSkipListMap<>();
 
+  private final ClockUses uses = new ClockUses();
+  private Predicate<String> isStopped = _ -> true;
   private volatile boolean hasRunPrograms;
 
   private PlanValues(PlanKey key, String nonce, Instant time) {
@@ -77,9 +84,30 @@ final class PlanValues implements KeptValues {
     return hasRunPrograms;
   }
 
+  ClockUses uses() {
+    return uses;
+  }
+
+  /** Returns the values for the apply, in which each clock runs that no known call depends on. */
+  PlanValues forApply() {
+    PlanValues values = read(stored(), key);
+    values.isStopped = uses.ofKnownCalls()::contains;
+    return values;
+  }
+
   @Override
-  public Instant time() {
-    return time;
+  public Optional<Instant> time(Place task) {
+    return isKept(task, NOW) ? Optional.of(time) : Optional.empty();
+  }
+
+  private boolean isKept(Place task, String clock) {
+    uses.addClock(task, clock);
+    return isStopped.test(clock);
+  }
+
+  @Override
+  public void noteVariable(Place task, String name) {
+    uses.addVariable(task, name);
   }
 
   @Override
@@ -98,9 +126,11 @@ final class PlanValues implements KeptValues {
   }
 
   @Override
-  public String output(String command, Supplier<String> run) {
+  public String output(Place task, String command, Supplier<String> run) {
     if (DATE.matcher(command).matches()) {
-      return dates.computeIfAbsent(key.digest(command), _ -> Value.text(run.get())).toString();
+      return isKept(task, "the output of " + command)
+          ? dates.computeIfAbsent(key.digest(command), _ -> Value.text(run.get())).toString()
+          : run.get();
     }
     hasRunPrograms = true;
     return run.get();

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.PrintedCommands;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.RefusedException;
@@ -58,7 +59,13 @@ public record PlannedRun(
     PlanValues values = PlanValues.fresh(key);
     PlanChecks checks =
         new PlanChecks(
-            runner, playbooks, inventory, key, ProcessEnvironment.version(), Optional.of(values));
+            runner,
+            playbooks,
+            inventory,
+            key,
+            ProcessEnvironment.version(),
+            Optional.of(values),
+            MaskedNames.NONE);
     ByteArrayOutputStream events = new ByteArrayOutputStream();
     LiveInventory hosts = inventory.get();
     PlanRecorder recorder = checks.recorder(hosts, false);
@@ -122,8 +129,10 @@ public record PlannedRun(
       environment
           .err()
           .println(
-              "To apply it:\n    "
-                  + command(use, varying.isEmpty() ? recorder.needed() : Permission.UNKNOWN));
+              PrintedCommands.onlyExact(
+                  "To apply it:\n    "
+                      + command(use, varying.isEmpty() ? recorder.needed() : Permission.UNKNOWN),
+                  environment.redaction()::apply));
     }
     return status;
   }
@@ -166,22 +175,24 @@ public record PlannedRun(
             inventory,
             key,
             plan.version(),
-            plan.values().map(stored -> PlanValues.read(stored, key)));
+            plan.values().map(stored -> PlanValues.read(stored, key)),
+            MaskedNames.of(plan));
     PlanComparison comparison = new PlanComparison(checks, plan, permission);
+
+    // The plan's time is needed only if the present one gives another plan.
+    Optional<PlanRecorder> present = plan.values().map(_ -> comparison.checkAtPresent());
     // The versions that kept no values made all assumptions.
-    PlanRecorder now = comparison.check(plan.values().isEmpty());
+    PlanRecorder now =
+        present
+            .filter(comparison::isEqual)
+            .orElseGet(() -> comparison.check(plan.values().isEmpty()));
     Optional<PlanRecorder> assuming =
         plan.withAssumptions()
             .map(other -> new PlanComparison(checks, other, permission).check(true));
-    requireSuitableTime(checks, now);
-    List<String> unreviewed =
-        use.reviewed()
-            .map(directory -> ReviewedPlans.lacking(now, directory, environment))
-            .orElse(List.of());
-    if (!unreviewed.isEmpty()) {
-      throw PlanRefusals.unreviewed(unreviewed);
-    }
-    PlanRecorder permitted = permitted(plan, now, assuming, permission);
+    present.filter(check -> !check.equals(now)).ifPresent(check -> requireSuitableTime(now, check));
+    Optional<ReviewedPlans> reviewed =
+        use.reviewed().map(directory -> new ReviewedPlans(directory, environment));
+    PlanRecorder permitted = permitted(plan, now, assuming, permission, reviewed);
     // The check may have changed its inventory, and somebody its files.
     LiveInventory unchanged = inventory.get();
     comparison.requireSameInputs(checks.recorder(unchanged, false), unchanged);
@@ -203,9 +214,8 @@ public record PlannedRun(
   }
 
   /** The time of a plan must not get it past a condition, such as a maintenance window. */
-  private static void requireSuitableTime(PlanChecks checks, PlanRecorder now) {
-    if (checks.values().isPresent() && now.decidesByTime()) {
-      PlanRecorder present = checks.checkAtPresent();
+  private static void requireSuitableTime(PlanRecorder now, PlanRecorder present) {
+    if (now.decidesByTime()) {
       List<String> skipped = now.skippedBy(present);
       if (!skipped.isEmpty() || !present.failures().isEmpty()) {
         throw PlanRefusals.otherTime(skipped, present.failures());
@@ -214,17 +224,32 @@ public record PlannedRun(
   }
 
   /**
-   * Returns the check that the apply is held to. If the options do not cover what the plan leaves
-   * unknown, it is the one with assumptions: as long as they hold, nothing else happens.
+   * Returns the check that the apply is held to. If the options or the reviews of an older version
+   * do not cover what the plan leaves unknown, it is the one with assumptions: as long as they
+   * hold, nothing else happens.
    */
   private static PlanRecorder permitted(
-      PlanFile plan, PlanRecorder now, Optional<PlanRecorder> assuming, Permission permission) {
-    Optional<RefusedException> refusal = refusal(plan, now, permission);
+      PlanFile plan,
+      PlanRecorder now,
+      Optional<PlanRecorder> assuming,
+      Permission permission,
+      Optional<ReviewedPlans> reviewed) {
+    List<String> unreviewed = reviewed.map(plans -> plans.lacking(now)).orElse(List.of());
+    Optional<RefusedException> refusal =
+        unreviewed.isEmpty()
+            ? refusal(plan, now, permission)
+            : Optional.of(PlanRefusals.unreviewed(unreviewed));
     if (refusal.isEmpty()) {
       return now;
     }
     return assuming
         .filter(_ -> !now.refutesAssumptions())
+        .filter(
+            check ->
+                unreviewed.isEmpty()
+                    || reviewed
+                        .filter(plans -> plans.makeAssumptions() && plans.lacking(check).isEmpty())
+                        .isPresent())
         .filter(check -> refusal(plan.withAssumptions().orElseThrow(), check, permission).isEmpty())
         .orElseThrow(refusal::get);
   }
@@ -236,7 +261,7 @@ public record PlannedRun(
     }
     List<String> undeclared =
         new ArrayList<>(permission == Permission.DECLARED ? now.undeclared(plan) : List.of());
-    if (!undeclared.isEmpty() && !plan.version().equals(ProcessEnvironment.version())) {
+    if (!undeclared.isEmpty() && !plan.isOfThisVersion()) {
       undeclared.removeAll(PlanOfOtherVersion.skippedTasks(plan));
     }
     return undeclared.isEmpty()

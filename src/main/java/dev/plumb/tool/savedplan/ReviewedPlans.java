@@ -9,39 +9,62 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The plans that people have read, such as those of merged pull requests. */
 final class ReviewedPlans {
-  private ReviewedPlans() {}
 
-  /** Returns the tasks of a check whose changes no plan below a directory has. */
-  static List<String> lacking(PlanRecorder now, Path directory, ProcessEnvironment environment) {
-    Set<String> reviewed = new HashSet<>();
+  private final Set<String> approved = new HashSet<>();
+  private final List<PlanFile> ofOtherVersions = new ArrayList<>();
+
+  /** Reads the plans below a directory. */
+  ReviewedPlans(Path directory, ProcessEnvironment environment) {
     for (Path file : files(directory)) {
       try {
-        reviewed.addAll(
-            PlanFile.readVerified(file, Optional.empty(), environment).declarations().keySet());
-      } catch (RefusedException | BadInputException _) {
+        PlanFile plan =
+            PlanFile.readVerified(file, Optional.empty(), environment)
+                .warnIfNewer(file, environment);
+        approved.addAll(plan.declarations().keySet());
+        if (!plan.isOfThisVersion()) {
+          ofOtherVersions.add(plan);
+        }
+      } catch (RefusedException | BadInputException e) {
+        String why =
+            e instanceof RefusedException refused
+                    && refused.reason().summary().equals(PlanFile.OTHER_VERSION)
+                ? "a newer plumb has made it. Upgrade plumb"
+                : "it is no plan that this key has signed";
         environment.printProblems(
             List.of(
                 Diagnostic.warning(
                     "Plan not verified",
                     Place.NONE,
-                    "%s does not count as reviewed: it is no plan that this key has signed."
-                        .formatted(file))));
+                    "%s does not count as reviewed: %s.".formatted(file, why))));
       }
     }
-    return now.approvals().entrySet().stream()
-        .filter(change -> !reviewed.contains(change.getKey()))
-        .map(change -> change.getValue())
-        .distinct()
-        .sorted()
-        .toList();
+  }
+
+  /** Returns the tasks of a check whose changes no plan has. */
+  List<String> lacking(PlanRecorder now) {
+    Map<String, String> open = now.approvals();
+    open.keySet().removeAll(approved);
+    // Their digests cover the commands and the words of their version.
+    for (PlanFile plan : ofOtherVersions) {
+      PlanOfOtherVersion other = new PlanOfOtherVersion(plan, now);
+      open.keySet().removeIf(digest -> now.resultOf(digest).filter(other::shows).isPresent());
+    }
+    return open.values().stream().distinct().sorted().toList();
+  }
+
+  /** Returns whether one is of a version whose plans made all assumptions. */
+  boolean makeAssumptions() {
+    return ofOtherVersions.stream().anyMatch(plan -> plan.values().isEmpty());
   }
 
   private static List<Path> files(Path directory) {

@@ -7,6 +7,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads a file of the host into a variable. */
-public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile> {
+public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile>, ChangesNothing {
 
   record Spec(
       @Arg(doc = "The file to read.", example = "/etc/hosts", aliases = "path") RemotePath src,
