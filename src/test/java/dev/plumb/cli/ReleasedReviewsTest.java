@@ -112,7 +112,8 @@ class ReleasedReviewsTest {
   @CsvSource({
     "files.yml, 0.5.0/files.plan",
     "files.yml, 0.6.0/files.plan",
-    "0.5.0/assemble.yml, 0.5.0/assemble.plan"
+    "0.5.0/assemble.yml, 0.5.0/assemble.plan",
+    "0.5.0/assuming.yml, 0.5.0/assuming.plan"
   })
   void countsAPlanAsReviewed(String playbook, String plan) throws IOException {
     assertThat(deploy(playbook, plan)).as(project::output).isEqualTo(2);
