@@ -118,6 +118,11 @@ public final class Credentials {
             || VARIABLE_NAME.matcher(name).matches());
   }
 
+  /** Returns whether only its last word makes a name that of a credential, as in PROJECT_KEY. */
+  static boolean isDoubtful(String name) {
+    return name.endsWith("_KEY") && !NAME.matcher(name.toLowerCase(Locale.ROOT)).matches();
+  }
+
   static boolean isCredential(String name, String value) {
     return isName(name) && !HARMLESS.matcher(value).matches();
   }

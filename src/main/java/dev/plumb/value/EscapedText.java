@@ -1,6 +1,7 @@
 package dev.plumb.value;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,8 +38,7 @@ final class EscapedText {
       int c = wanted.codePointAt(i);
       int after = isQuote(c) ? afterQuotes(text, at) : afterPlain(text, at, c);
       if (after < 0 && c == ' ') {
-        Matcher wrap = LINE_BREAK.matcher(text).region(at, text.length());
-        after = wrap.lookingAt() ? wrap.end() : -1;
+        after = afterWrap(text, at);
       }
       int escaped = isQuote(c) || at == text.length() ? -1 : escaped(text, at, c);
       i += Character.charCount(c);
@@ -60,11 +60,24 @@ final class EscapedText {
     return at;
   }
 
-  private static boolean isQuote(int c) {
+  /** Returns whether a character of a text can only mean itself. */
+  static boolean isLiteral(int c) {
+    return switch (c) {
+      case '\\', '\'', '"', '+', '%', '&', '\r', '\n' -> false;
+      default -> true;
+    };
+  }
+
+  static int afterWrap(String text, int from) {
+    Matcher wrap = LINE_BREAK.matcher(text).region(from, text.length());
+    return wrap.lookingAt() ? wrap.end() : -1;
+  }
+
+  static boolean isQuote(int c) {
     return c == '\\' || c == '\'' || c == '"';
   }
 
-  private static int afterQuotes(String text, int from) {
+  static int afterQuotes(String text, int from) {
     int at = from;
     while (at < text.length()) {
       int next = isQuote(text.charAt(at)) ? at + 1 : -1;
@@ -79,11 +92,16 @@ final class EscapedText {
     return at == from ? -1 : at;
   }
 
-  private static int afterPlain(String text, int from, int c) {
+  static int afterBackslashes(String text, int from) {
     int at = from;
     while (at < text.length() && text.charAt(at) == '\\') {
       at++;
     }
+    return at;
+  }
+
+  private static int afterPlain(String text, int from, int c) {
+    int at = afterBackslashes(text, from);
     if (at == text.length()) {
       return -1;
     }
@@ -94,17 +112,49 @@ final class EscapedText {
   }
 
   /** Returns the end of an escape sequence for the character, or -1. */
-  private static int escaped(String text, int at, int c) {
+  static int escaped(String text, int at, int c) {
     return switch (text.charAt(at)) {
       case '+' -> c == ' ' ? at + 1 : -1;
       case '%' -> ifNext(text, at, percent(c));
       case '\\' -> ifNext(text, at, unicode(c));
+      case '&' -> unescaped(text, at) == c ? text.indexOf(';', at) + 1 : -1;
+      default -> -1;
+    };
+  }
+
+  /** Returns the only character for which {@link #escaped} can succeed, or a negative number. */
+  static int unescaped(String text, int at) {
+    return switch (text.charAt(at)) {
+      case '+' -> ' ';
+      case '%' -> {
+        byte[] bytes = new byte[4];
+        for (int i = 0; i < bytes.length; i++) {
+          bytes[i] = (byte) hex(text, at + 3 * i + 1, 2);
+        }
+        yield bytes[0] == -1 ? -1 : new String(bytes, StandardCharsets.UTF_8).codePointAt(0);
+      }
+      case '\\' -> {
+        int first = hex(text, at + 2, 4);
+        char second = (char) hex(text, at + 8, 4);
+        yield Character.isSurrogatePair((char) first, second)
+            ? Character.toCodePoint((char) first, second)
+            : first;
+      }
       case '&' -> {
-        int end = text.indexOf(';', at);
-        yield end > 0 && end - at < 10 && entity(text.substring(at + 1, end)) == c ? end + 1 : -1;
+        int end = text.indexOf(';', at, Math.min(text.length(), at + 10));
+        yield end < 0 ? -1 : entity(text.substring(at + 1, end));
       }
       default -> -1;
     };
+  }
+
+  private static int hex(String text, int from, int digits) {
+    for (int i = from; i < from + digits; i++) {
+      if (i >= text.length() || !HexFormat.isHexDigit(text.charAt(i))) {
+        return -1;
+      }
+    }
+    return HexFormat.fromHexDigits(text, from, from + digits);
   }
 
   private static int ifNext(String text, int at, String spelling) {

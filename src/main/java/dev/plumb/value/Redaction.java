@@ -2,13 +2,11 @@ package dev.plumb.value;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -24,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class Redaction {
 
   /**
-   * The lines in this many characters of an encrypted file are registered. Each line slows down all
-   * output, so reports must not show larger files with secrets at all.
+   * The lines in this many characters of an encrypted file are registered. Each line takes memory,
+   * so reports must not show larger files with secrets at all.
    */
   public static final int MAX_FILE = 256 * 1024;
 
@@ -51,23 +49,54 @@ public final class Redaction {
       Pattern.compile(
           "[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x9f\\u202a-\\u202e\\u2066-\\u2069]|\\r(?!\\n)");
 
-  /** The lines of secrets by the number of their first letter or digit, or 0 for all others. */
-  private final Map<Integer, Set<String>> lines = new ConcurrentHashMap<>();
+  /** The lines of the secrets, and their words. */
+  private static final class Known {
+    final TextIndex lines = new TextIndex();
+    final Set<String> texts = ConcurrentHashMap.newKeySet();
+    volatile boolean off;
+    private final Set<String> words = ConcurrentHashMap.newKeySet();
+    private int split;
 
-  /** A bit for each key of the lines, which saves a lookup for most characters of the output. */
-  private final AtomicLong keys = new AtomicLong();
-
-  /** Null in the instance that {@link #withoutCredentials} returns. */
-  private final @Nullable Redaction secretsOnly;
-
-  private volatile boolean off;
-
-  public Redaction() {
-    this(new Redaction(null));
+    synchronized Set<String> words() {
+      for (String line : lines.linesAfter(split)) {
+        split++;
+        SPACED_WORD
+            .matcher(line)
+            .results()
+            .map(MatchResult::group)
+            .filter(word -> word.length() > 1)
+            .forEach(words::add);
+        WORD.matcher(line)
+            .results()
+            .map(MatchResult::group)
+            .filter(word -> word.length() >= MIN_LENGTH)
+            .forEach(words::add);
+      }
+      return words;
+    }
   }
 
-  private Redaction(@Nullable Redaction secretsOnly) {
-    this.secretsOnly = secretsOnly;
+  private final Known secrets;
+
+  /** Null in the view without them. */
+  private final @Nullable Known credentials;
+
+  /** Null in a view that masks credentials in names too. */
+  private final @Nullable TextIndex names;
+
+  /** The credentials whose names leave little doubt. */
+  private final Known likely;
+
+  public Redaction() {
+    this(new Known(), new Known(), new TextIndex(), new Known());
+  }
+
+  private Redaction(
+      Known secrets, @Nullable Known credentials, @Nullable TextIndex names, Known likely) {
+    this.likely = likely;
+    this.secrets = secrets;
+    this.credentials = credentials;
+    this.names = names;
   }
 
   /**
@@ -75,13 +104,49 @@ public final class Redaction {
    * with each release, so no stored identity and no refusal may depend on them.
    */
   public Redaction withoutCredentials() {
-    return secretsOnly == null ? this : secretsOnly;
+    return new Redaction(secrets, null, null, likely);
+  }
+
+  /** Returns a view for values, where a password must stay masked even if it equals a name. */
+  public Redaction withoutNames() {
+    return new Redaction(secrets, credentials, null, likely);
+  }
+
+  /**
+   * Registers the name of a host, a task or the like. Scripts and options depend on it, so a
+   * credential, which is only a guess, is not masked within it. A secret is.
+   */
+  public void registerName(String name) {
+    if (names != null && name.length() >= MIN_LENGTH) {
+      names.add(name);
+    }
+  }
+
+  /**
+   * Registers a rendered name, unless an expression has put a password or a token into it.
+   *
+   * @param written its template
+   */
+  public void registerName(String name, String written) {
+    if (!hasLikely(name, written)) {
+      registerName(name);
+    }
+  }
+
+  private boolean hasLikely(String text, String except) {
+    for (int i = 0; !likely.lines.isEmpty() && i < text.length(); i++) {
+      int end = likely.lines.end(text, i);
+      if (end > 0 && !except.contains(text.substring(i, end))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Registers an environment variable or an argument, if it has the name of a credential. */
   public void registerCredential(String name, String value) {
     if (Credentials.isCredential(name, value)) {
-      registerText(value);
+      registerGuess(value, !Credentials.isDoubtful(name));
     }
   }
 
@@ -89,12 +154,14 @@ public final class Redaction {
   public Consumer<String> derivedFrom(String source) {
     return withoutCredentials().isSecret(source)
         ? text -> register(Secret.of(text))
-        : this::registerText;
+        : text -> registerGuess(text, hasLikely(source, ""));
   }
 
   /** As {@link #apply}, and masks {@link Credentials} too: for arguments, jobs and logs. */
   public String filter(String text) {
-    return off || secretsOnly == null ? apply(text) : withoutControls(Credentials.mask(mask(text)));
+    return secrets.off || credentials == null
+        ? apply(text)
+        : withoutControls(Credentials.mask(mask(text)));
   }
 
   /** Returns whether the value of a variable with this name is expected to be secret. */
@@ -131,36 +198,47 @@ public final class Redaction {
   }
 
   public void register(Secret secret) {
-    registerText(secret.reveal());
-    if (secretsOnly != null) {
-      secretsOnly.register(secret);
-    }
+    registerText(secret.reveal(), secrets);
   }
 
-  private void registerText(String text) {
-    text.lines().forEach(this::registerLine);
+  private void registerGuess(String text, boolean isLikely) {
+    if (isLikely) {
+      registerText(text, likely);
+    }
+    registerText(text, credentials == null ? secrets : credentials);
+  }
+
+  private static void registerText(String text, Known known) {
+    // A template registers a variable each time that it reads it.
+    if (known.texts.contains(text)) {
+      return;
+    }
+    text.lines().forEach(line -> registerLine(line, known));
     // A tool breaks base64 into lines of this length.
     for (String line : Base64.getMimeEncoder().encodeToString(utf8(text)).split("\r\n")) {
-      add(line);
+      add(line, known);
     }
+    known.texts.add(text);
   }
 
-  private void registerLine(String line) {
+  private static void registerLine(String line, Known known) {
     String core = MARGIN.matcher(line).replaceAll("");
     if (core.length() >= MIN_LENGTH) {
-      add(core);
-      addBase64(line);
-      addBase64(core);
+      add(core, known);
+      addBase64(line, known);
+      addBase64(core, known);
     }
   }
 
   /** Registers what base64 makes of a text, which depends on the number of bytes before it. */
-  private void addBase64(String text) {
+  private static void addBase64(String text, Known known) {
     for (int before = 0; before < 3; before++) {
       byte[] bytes = utf8("\0".repeat(before) + text);
       for (Base64.Encoder encoder : List.of(Base64.getEncoder(), Base64.getUrlEncoder())) {
         // Without the characters at both ends that contain bits of other text.
-        add(encoder.encodeToString(bytes).substring((before * 8 + 5) / 6, bytes.length * 8 / 6));
+        add(
+            encoder.encodeToString(bytes).substring((before * 8 + 5) / 6, bytes.length * 8 / 6),
+            known);
       }
     }
   }
@@ -169,54 +247,47 @@ public final class Redaction {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  private void add(String line) {
+  private static void add(String line, Known known) {
     if (line.length() >= MIN_LENGTH) {
-      int key = key(line.charAt(0));
-      lines.computeIfAbsent(key, _ -> ConcurrentHashMap.newKeySet()).add(line);
-      keys.updateAndGet(bits -> bits | (1L << key));
+      known.lines.add(line);
     }
   }
 
-  private static int key(char first) {
-    int letter = (first | 0x20) - 'a';
-    if (letter >= 0 && letter < 26) {
-      return 11 + letter;
-    }
-    return first >= '0' && first <= '9' ? 1 + first - '0' : 0;
+  private boolean isEmpty() {
+    return secrets.lines.isEmpty() && (credentials == null || credentials.lines.isEmpty());
   }
 
   /** Shows everything from now on, for a command that prints secrets on request. */
   public void turnOff() {
-    off = true;
-    withoutCredentials().off = true;
+    secrets.off = true;
   }
 
   /** Returns whether {@link #turnOff} was called. */
   public boolean isOff() {
-    return off;
+    return secrets.off;
   }
 
   /** Returns whether the text contains a secret. */
   public boolean hasSecret(String text) {
-    long known = keys.get();
-    for (int i = 0; !off && known != 0 && i < text.length(); i++) {
-      if ((known & (1L << key(text.charAt(i)))) != 0 && endOfSecret(text, i) > 0) {
+    int length = secrets.off || isEmpty() ? 0 : text.length();
+    for (int i = 0; i < length; i++) {
+      if (endOfSecret(text, i) > 0) {
         return true;
       }
     }
-    return !off && !withoutUrlPasswords(text).equals(text);
+    return !secrets.off && !withoutUrlPasswords(text).equals(text);
   }
 
   /** Returns whether the text consists of secrets. */
   public boolean isSecret(String text) {
-    String masked = lines.isEmpty() ? text : mask(text);
+    String masked = isEmpty() ? text : withoutNames().mask(text);
     return !masked.equals(text)
         && masked.replace(Secret.MASK, "").replaceAll("[\\s\\\\'\"]", "").length() < MIN_LENGTH;
   }
 
   /** Returns the text with every known secret masked and without control characters. */
   public String apply(String text) {
-    return off ? text : withoutControls(mask(text));
+    return secrets.off ? text : withoutControls(mask(text));
   }
 
   /**
@@ -224,29 +295,19 @@ public final class Redaction {
    * stops.
    */
   public String applyByWord(String text) {
-    Set<String> words = new HashSet<>();
-    lines
-        .values()
-        .forEach(
-            some ->
-                some.forEach(
-                    line -> {
-                      words.addAll(List.of(line.split("[\\s'\"]+", -1)));
-                      WORD.matcher(line)
-                          .results()
-                          .map(MatchResult::group)
-                          .filter(word -> word.length() >= MIN_LENGTH)
-                          .forEach(words::add);
-                    }));
-    words.removeIf(word -> word.length() < 2);
+    Set<String> words = secrets.words();
+    Set<String> guessed = credentials == null ? Set.of() : credentials.words();
     String masked = apply(text);
-    for (Pattern unit : off || words.isEmpty() ? List.<Pattern>of() : List.of(SPACED_WORD, WORD)) {
+    for (Pattern unit :
+        secrets.off || isEmpty() ? List.<Pattern>of() : List.of(SPACED_WORD, WORD)) {
       masked =
           unit.matcher(masked)
               .replaceAll(
                   found ->
                       Matcher.quoteReplacement(
-                          words.contains(found.group()) ? Secret.MASK : found.group()));
+                          words.contains(found.group()) || guessed.contains(found.group())
+                              ? Secret.MASK
+                              : found.group()));
     }
     return masked;
   }
@@ -269,17 +330,18 @@ public final class Redaction {
 
   /** Returns the text with every known secret masked. */
   public String mask(String text) {
-    if (off) {
+    if (secrets.off) {
       return text;
     }
-    return withoutUrlPasswords(lines.isEmpty() ? text : withoutSecrets(text));
+    return withoutUrlPasswords(withoutSecrets(text));
   }
 
   /** Returns a text in which no secret is wrapped, so that its lines can be masked one by one. */
   public String unwrap(String text) {
     StringBuilder joined = new StringBuilder();
     int copied = 0;
-    for (int i = 0; !off && !lines.isEmpty() && i < text.length(); i++) {
+    int length = secrets.off || isEmpty() ? 0 : text.length();
+    for (int i = 0; i < length; i++) {
       int end = endOfSecret(text, i);
       if (end > copied) {
         int from = Math.max(i, copied);
@@ -298,7 +360,7 @@ public final class Redaction {
 
   /** Returns the beginning of a text. It is masked first: a cut secret would not be recognized. */
   public String head(String text, int length) {
-    String masked = off || secretsOnly == null ? mask(text) : Credentials.mask(mask(text));
+    String masked = secrets.off || credentials == null ? mask(text) : Credentials.mask(mask(text));
     return masked.substring(0, Math.min(length, masked.length()));
   }
 
@@ -310,7 +372,7 @@ public final class Redaction {
 
   /** As {@link #apply}, but a password in a URL is masked only if it is a known secret. */
   public String applyKnown(String text) {
-    return off ? text : withoutControls(withoutSecrets(text));
+    return secrets.off ? text : withoutControls(withoutSecrets(text));
   }
 
   private static String withoutUrlPasswords(String text) {
@@ -325,9 +387,17 @@ public final class Redaction {
   public String replaceSecrets(String text, String placeholder) {
     StringBuilder masked = new StringBuilder();
     int copied = 0;
-    long known = keys.get();
-    for (int i = 0; i < text.length(); i++) {
-      int end = (known & (1L << key(text.charAt(i)))) == 0 ? 0 : endOfSecret(text, i);
+    int searchedForNames = 0;
+    int endOfName = 0;
+    int length = isEmpty() ? 0 : text.length();
+    for (int i = 0; i < length; i++) {
+      int end = endOfSecret(text, i);
+      if (end > 0 && names != null && end > secrets.lines.end(text, i)) {
+        while (searchedForNames <= i) {
+          endOfName = Math.max(endOfName, names.end(text, searchedForNames++));
+        }
+        end = end <= endOfName ? secrets.lines.end(text, i) : end;
+      }
       if (end > 0) {
         if (i >= copied) {
           masked.append(text, copied, i).append(placeholder);
@@ -340,10 +410,9 @@ public final class Redaction {
 
   /** Returns where the longest secret that begins at an index ends, or 0. */
   private int endOfSecret(String text, int from) {
-    int end = 0;
-    for (String line : lines.getOrDefault(key(text.charAt(from)), Set.of())) {
-      end = Math.max(end, EscapedText.end(text, from, line));
-    }
-    return end;
+    int end = secrets.lines.end(text, from);
+    return credentials == null || credentials.lines.isEmpty()
+        ? end
+        : Math.max(end, credentials.lines.end(text, from));
   }
 }
