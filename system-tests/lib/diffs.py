@@ -14,6 +14,7 @@ from dataclasses import dataclass
 
 # A secret, a control character, or a byte that is no UTF-8.
 HIDDEN = re.compile(r"\*{8}|\\u[0-9a-f]{4}|\ufffd")
+PRIVATE = re.compile(r"\(no lines of (.*): (?:other users cannot read it|a filter of git may encrypt|it has text that another task hides)")
 HUNK = re.compile(r"@@ -\d+(?:,(\d+))? \+\d+(?:,(\d+))? @@")
 BANNER = re.compile(r"(?:TASK|RUNNING HANDLER) \[(.*)\](?: \[CHECK MODE\])? \*{3,}")
 CHANGED = re.compile(r"changed: \[(.+?)(?: -> .+?)?\]")
@@ -28,6 +29,7 @@ class FileDiff:
     path: str | None
     added: tuple[str, ...]
     removed: tuple[str, ...]
+    private: bool = False
 
     def lines(self) -> list[str]:
         return [f"-{line}" for line in self.removed] + [f"+{line}" for line in self.added]
@@ -75,7 +77,7 @@ def of_ansible(output: str, unnamed: bool = False) -> list[FileDiff]:
 
 
 def of_plumb(jsonl: str) -> list[FileDiff]:
-    """Returns the diffs that have lines, from a report in the format `jsonl`."""
+    """Returns the diffs that have lines or withhold private ones, from a report in the format `jsonl`."""
     found = []
     for event in (json.loads(line) for line in jsonl.split("\n") if line):
         for diff in event.get("diffs", []):
@@ -89,6 +91,8 @@ def of_plumb(jsonl: str) -> list[FileDiff]:
                     found.append(FileDiff(event["host"], event["task"], header[4:].removesuffix(" (before)"), added, removed))
                     at = end
                 else:
+                    if private := PRIVATE.match(header):
+                        found.append(FileDiff(event["host"], event["task"], private[1], (), (), private=True))
                     at += 1
     return found
 
@@ -99,9 +103,9 @@ def compare(ansible: Iterable[FileDiff], plumb: Iterable[FileDiff]) -> list[Diff
     missing = []
     # Those with a path first, so that one without cannot take their partner.
     for theirs in sorted(ansible, key=lambda diff: diff.path is None):
-        same = [ours for ours in _of_the_same_file(theirs, left) if have_same_lines(theirs, ours)]
+        same = [ours for ours in _of_the_same_file(theirs, left) if (_is_same_task(theirs, ours) if ours.private else have_same_lines(theirs, ours))]
         if same:
-            left.remove(max(same, key=lambda ours: _is_same_task(theirs, ours)))
+            left.remove(max(same, key=lambda ours: (_is_same_task(theirs, ours), not ours.private)))
         else:
             missing.append(theirs)
     return [Difference(theirs, next((ours for ours in _of_the_same_file(theirs, left) if _is_same_task(theirs, ours)), None)) for theirs in missing]

@@ -115,7 +115,11 @@ class Adoption:
         output = self._adopt_once("adopt")
         answered = "\n".join(thing for thing, _ in answers(output, "(?:adopted|refused)"))
         names = [thing for entry in self.entries if not entry.is_named_in(answered) for thing in entry.things]
-        return output + (self._adopt_once("adopt-named", *names) if names else "")
+        output += self._adopt_once("adopt-named", *names) if names else ""
+        # A private file needs its whole path, and only the answer to that counts.
+        refusal = re.compile(r"(?m)^refused +.*\n    Other users cannot read (.*), so it may have secrets.*\n")
+        private = refusal.findall(output)
+        return refusal.sub("", output) + (self._adopt_once("adopt-private", *private) if private else "")
 
     def _adopt_once(self, label: str, *things: str) -> str:
         run = self.place.adopt(label, *things)

@@ -23,6 +23,15 @@ public final class TextDiff {
    * which contain a character 0.
    */
   public static List<String> unified(String name, String before, String after) {
+    return unified(name, before, after, CONTEXT_LINES);
+  }
+
+  /** As {@link #unified(String, String, String)}, without the unchanged lines around a change. */
+  public static List<String> withoutContext(String name, String before, String after) {
+    return unified(name, before, after, 0);
+  }
+
+  private static List<String> unified(String name, String before, String after, int context) {
     if (before.indexOf('\0') >= 0 || after.indexOf('\0') >= 0) {
       return before.equals(after) ? List.of() : List.of("Binary file %s differs".formatted(name));
     }
@@ -44,11 +53,7 @@ public final class TextDiff {
     String newName = name + " (after)";
     try {
       return UnifiedDiffUtils.generateUnifiedDiff(
-          oldName,
-          newName,
-          old,
-          DiffUtils.diff(old, changed, new Limit(removed + added)),
-          CONTEXT_LINES);
+          oldName, newName, old, DiffUtils.diff(old, changed, new Limit(removed + added)), context);
     } catch (TooDifferentException _) {
       return List.of(
           "--- " + oldName,

@@ -297,6 +297,8 @@ public final class Engine implements RunExecutor {
         && (options.records().keepUndo() > 0 || options.records().isGuarded())) {
       hooks.checkout().ifPresent(_ -> undo.start(() -> undo.describe(SavedRun.APPLY, "")));
     }
+    inventory.current().hosts().forEach(host -> redaction.registerName(host.value()));
+    playbooks.forEach(book -> book.plays().forEach(play -> redaction.registerName(play.name())));
     EventPublisher publisher =
         new EventPublisher(
             events,
@@ -343,7 +345,7 @@ public final class Engine implements RunExecutor {
                 hooks.repair(),
                 options.records().safe() && !check),
             preparer,
-            new TaskExpressions(vars, templates),
+            new TaskExpressions(vars, templates, redaction),
             hooks.inputs(),
             facts,
             sessions,

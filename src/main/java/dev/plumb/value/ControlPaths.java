@@ -6,8 +6,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -58,6 +60,11 @@ public interface ControlPaths {
         posix.lastModifiedTime().toMillis(),
         "ctime",
         ((FileTime) field.apply("ctime")).toMillis());
+  }
+
+  /** Returns those of some files that git may keep encrypted. */
+  default Set<Path> encryptedByGit(Collection<Path> files) {
+    return GitFilters.encrypted(files);
   }
 
   /**

@@ -353,6 +353,32 @@ class AdoptTest extends TeamFixture {
   }
 
   @Test
+  void addsToCopiesWithoutAFormatButNotToThoseOfANewerOne() {
+    declare(COPY);
+    sh("rm -rf .git; mkdir -p .plumb/adopt/files; echo old >.plumb/adopt/files/conf.01d09d19");
+    plumb(0, "apply site.yml");
+    sh("echo b >~conf");
+    plumb(0, ADOPT);
+    assertThat(at.file(".plumb/adopt/.format")).hasContent("plumb_adopt 1");
+    assertThat(at.file(".plumb/adopt/files/conf.01d09d19")).hasContent("old");
+
+    plumb(0, "apply site.yml");
+    sh("echo c >~conf; echo plumb_adopt 2 >.plumb/adopt/.format");
+    assertThat(plumb(5, ADOPT)).contains("Upgrade plumb.");
+    assertThat(at.file("files/conf")).hasContent("b");
+  }
+
+  @Test
+  void writesNothingIfOneFileCannotBeWritten() {
+    sh("mv files/conf .; rmdir files; touch files");
+    apply(COPY);
+    sh("echo b | tee ~new >~conf");
+
+    assertThat(plumb(5, ADOPT + " ~conf ~new")).contains("File not written");
+    assertNothingWritten();
+  }
+
+  @Test
   void adoptsNothingAfterAFailedCheckOrForSeveralHosts() {
     apply(
         COPY,
@@ -377,9 +403,11 @@ class AdoptTest extends TeamFixture {
     sh(
         "mkdir -p ~etc/available ~etc/enabled/sub ~bin; cd ~etc/enabled; echo '{{ a }} ${b}' >'{{ c }} ${d}'; echo e >sub/.f; chmod 750 sub sub/.f; echo g >../available/site; ln -s ../available/site site; echo h >~bin/tool; cp -a ~ ~../before");
 
-    plumb(2, ADOPT + " -C" + options);
+    assertThat(plumb(6, ADOPT + " -C" + options))
+        .containsOnlyOnce("refused ")
+        .contains("Other users cannot read ~etc/enabled/sub/.f");
     assertNothingWritten();
-    assertThat(plumb(0, ADOPT + " ~etc/enabled ~bin/tool" + options))
+    assertThat(plumb(0, ADOPT + " ~etc/enabled ~etc/enabled/sub/.f ~bin/tool" + options))
         .contains(
             "The new tasks would also run on two.",
             "Add this line at the end of site.yml:\n- import_playbook: adopted-one.yml\n");

@@ -167,4 +167,35 @@ class CredentialReportsTest extends TeamFixture {
     assertThat(top.resolve("h/file")).hasContent("site");
     plumb(0, "undo last");
   }
+
+  @Test
+  void leavesTheNamesOfHostsAndTasksReadable() {
+    at.variables.put("PROJECT_KEY", "shop");
+    at.write("hosts", "shop\nshop1\n");
+    declare("{name: '<shop> \"a\"', copy: {dest: ~file, content: \"is ${env('PROJECT_KEY')}\"}}");
+
+    assertThat(withoutLeak(2, "check site.yml -D"))
+        .contains("shop1 ", "<shop> \"a\"", "+is ********");
+    assertThat(top.resolve("h/reports/prometheus")).content().contains("host=\"shop1\"");
+    withoutLeak(0, "check site.yml --ignore <shop>*");
+  }
+
+  @Test
+  void masksAKnownSecretInTheNameOfATask() {
+    declare("{name: 'set ${db_password}', copy: {dest: ~file, content: a}}");
+
+    assertThat(withoutLeak(2, "check site.yml -e db_password=hush-two")).contains("set ********");
+  }
+
+  @Test
+  void masksOnlyALikelyCredentialThatAnExpressionPutsIntoAName() {
+    at.variables.put("PROJECT_KEY", "shop");
+    at.variables.put("DB_PASSWORD", "postgres");
+    declare(
+        "{name: \"postgres of ${env('PROJECT_KEY')}\", copy: {dest: ~a, content: \"${env('DB_PASSWORD')}\"}}",
+        "{name: \"join ${env('RUNNER_TOKEN')}\", copy: {dest: ~b, content: b}}");
+
+    assertThat(withoutLeak(2, "check site.yml -D"))
+        .contains("postgres of shop", "+********", "join ********");
+  }
 }

@@ -48,7 +48,7 @@ class DiffsTest {
   @ValueSource(
       strings = {
         "copy: {src: app.conf, dest: HOST/app.conf}",
-        "copy: {src: app.conf, dest: HOST/, mode: '0600'}",
+        "copy: {src: app.conf, dest: HOST/, mode: '0444'}",
         "copy: {src: HOST/../app.conf, dest: HOST/app.conf, remote_src: true}",
         "copy: {src: tree/a/b/, dest: HOST/}",
         "copy: {src: HOST/../tree/a/b/, dest: HOST/, remote_src: true}",
@@ -226,7 +226,6 @@ class DiffsTest {
           .netrc      | 0644 | machine a login b password SECRET
           db_password | 0644 | one SECRET
           munge.key   | 0644 | a SECRET
-          word        | 0600 | abcSECRET
           app.env     | 0644 | DB_PASSWORD=SECRET
           wg0.conf    | 0644 | PrivateKey = abc/SECRET=
           redis.conf  | 0644 | requirepass SECRET
@@ -274,6 +273,25 @@ class DiffsTest {
     project.write("tree/" + name, line + "\n");
 
     assertThat(check("- copy: {src: tree/, dest: HOST/}")).contains("+" + line + "\n");
+  }
+
+  @Test
+  void hidesAWordThatGetsAPrivateMode() {
+    project.write("tree/word", "abcSECRETnew\n");
+    project.write("host/word", "abcSECRETold\n");
+
+    assertThat(
+            check(
+                """
+        - copy: {src: tree/word, dest: HOST/word, mode: '0600'}
+        - copy: {src: tree/word, dest: HOST/renamed, mode: '0600'}
+        - copy: {src: %1$s/word, dest: HOST/remote, remote_src: true, mode: '0600'}
+        - copy: {src: tree, dest: HOST/local/, mode: '0600'}
+        - copy: {src: %1$s, dest: HOST/far/, remote_src: true, mode: '0600'}
+        """
+                    .formatted(project.path("tree"))))
+        .contains("(no lines of host/far/tree/word: other users cannot read it)", "+********")
+        .doesNotContain("SECRET");
   }
 
   @Test

@@ -72,7 +72,7 @@ class AdoptLabTest {
     assertThat(plumb(2, "adopt", option, "-l", "node1", "-C", own("user kept")))
         .containsPattern(own("A new host lacks .*kept in docker"))
         .containsPattern(own("A new host lacks .*kept@laptop"));
-    assertThat(plumb(0, "adopt", option, "-l", "node1", "*kept*"))
+    assertThat(plumb(0, "adopt", option, "-l", "node1", "*kept*", own("/etc/sudoers.d/kept")))
         .contains("would also run on node2.", "Passwords are not adopted", "Adopted 10 of 10")
         .doesNotContain("abcdefghij");
     Files.writeString(site, "- import_playbook: adopted-node1.yml\n", StandardOpenOption.APPEND);

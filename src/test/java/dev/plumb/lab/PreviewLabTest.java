@@ -104,4 +104,23 @@ class PreviewLabTest {
             "+URIs: https://example.com/deb\n")
         .doesNotContain("a1b2c3");
   }
+
+  @Test
+  void showsNoOtherJobOfACrontabAndNoPrivateSource() {
+    LabHosts.output(
+        HOST,
+        "echo '@yearly true hush' | crontab -u games -; umask 077; printf 'Types: deb\\nURIs: copy:/hush\\nSuites: ./\\n' >/etc/apt/sources.list.d/plan.sources");
+    String tasks =
+        """
+        - cron: {name: next, user: games, special_time: yearly, job: 'true'}
+        - deb822_repository: {name: plan, uris: 'copy:/srv/new', suites: ./, mode: '0600'}
+        """;
+    try {
+      assertThat(check(tasks, "-D"))
+          .contains("+@yearly true\n", "other users cannot read it")
+          .doesNotContain("hush");
+    } finally {
+      LabHosts.output(HOST, "crontab -r -u games; rm /etc/apt/sources.list.d/plan.sources");
+    }
+  }
 }

@@ -277,7 +277,7 @@ public final class CopyModule
   }
 
   @Override
-  public Optional<Hints> hints(CopySpec spec) {
+  public Optional<Hints> hints(CopySpec spec, CopyFound found) {
     Optional<FileMode> declared =
         spec.access().ofSource(Permissions.NEW_FILE).modeFor(Permissions.NEW_FILE, false);
     return spec.src()
@@ -289,7 +289,9 @@ public final class CopyModule
                           file.name(),
                           declared
                               .filter(_ -> !spec.access().preservesMode())
-                              .or(() -> Optional.of(file.mode())));
+                              .or(() -> Optional.of(file.mode())),
+                          declared.isPresent(),
+                          List.of());
                   case FileSource.OnHost file -> new Hints(file.path().value(), declared);
                   case FileSource.Folder _ -> new Hints("", declared);
                 });

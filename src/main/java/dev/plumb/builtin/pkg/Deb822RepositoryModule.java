@@ -32,11 +32,11 @@ import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -487,8 +487,8 @@ public final class Deb822RepositoryModule
                   write(layout.sources(), text, spec.mode()))
               .describedAs(
                   "repository",
-                  otherFields(now.sources(), text),
-                  otherFields(text, now.sources())));
+                  otherFields(spec, now.sources(), text),
+                  otherFields(spec, text, now.sources())));
     }
     return Plan.of(
         changes,
@@ -499,10 +499,16 @@ public final class Deb822RepositoryModule
   }
 
   /** Returns the fields of a file that another one lacks. */
-  private static String otherFields(String text, String other) {
+  private static String otherFields(Spec spec, String text, String other) {
     List<String> lines =
         text.lines()
             .filter(line -> line.matches("[\\w-]+: .*") && other.lines().noneMatch(line::equals))
+            // A private file often has a token in its address.
+            .map(
+                line ->
+                    hintsOf(spec).makesPrivate()
+                        ? line.replaceFirst(" .*", " " + Secret.MASK)
+                        : line)
             .toList();
     return text.isEmpty()
         ? "absent"
@@ -559,18 +565,25 @@ public final class Deb822RepositoryModule
   public List<Lines> lines(Spec spec, State found, Change change) {
     if (change.property().equals("repository")) {
       return List.of(
-          new Lines.Edited(
-              found.layout(spec).sources().value(),
-              Bytes.utf8(found.sources()),
-              Bytes.utf8(spec.state() == Presence.ABSENT ? "" : spec.text(found.layout(spec)))));
+          new Lines.Written(
+              found.layout(spec).sources(),
+              Content.utf8(spec.state() == Presence.ABSENT ? "" : spec.text(found.layout(spec)))));
     }
     if (change.property().startsWith(DUPLICATE)) {
       RemotePath path = RemotePath.of(change.property().substring(DUPLICATE.length()));
-      String text = found.layout(spec).duplicates().getOrDefault(path, "");
-      return List.of(new Lines.Edited(path.value(), Bytes.utf8(text), Bytes.EMPTY));
+      return List.of(new Lines.Written(path, Content.utf8("")));
     }
     return spec.downloadsKey() && spec.state() == Presence.PRESENT
         ? List.of(new Lines.None("the key is downloaded"))
         : ShowsLines.written(change);
+  }
+
+  @Override
+  public Optional<Hints> hints(Spec spec, State found) {
+    return Optional.of(hintsOf(spec));
+  }
+
+  private static Hints hintsOf(Spec spec) {
+    return new Hints("", Optional.of(spec.mode()));
   }
 }

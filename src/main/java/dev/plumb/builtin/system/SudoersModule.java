@@ -213,7 +213,7 @@ public final class SudoersModule
 
   /** The whole rule is the task's own. */
   @Override
-  public Optional<Hints> hints(Spec spec) {
+  public Optional<Hints> hints(Spec spec, TargetFile found) {
     return Optional.empty();
   }
 }

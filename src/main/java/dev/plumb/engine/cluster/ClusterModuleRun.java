@@ -25,6 +25,7 @@ import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.module.internal.ConcurrentSteps;
 import dev.plumb.module.internal.ProbesFurther;
 import dev.plumb.module.internal.RunsDaemon;
+import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
@@ -599,7 +600,12 @@ final class ClusterModuleRun<S extends Record, T> {
     try {
       return context.mode().diffs(member.call().instance())
           ? FileTextLoader.load(
-                  List.of(change.change()), _ -> List.of(), member.call(), member.host().session())
+                  List.of(change.change()),
+                  _ -> List.of(),
+                  member.call(),
+                  member.host().session(),
+                  ShowsLines.Hints.NONE,
+                  context.preparer().hiddenFiles(member.call(), change.host()))
               .getFirst()
               .change()
           : change.change();

@@ -50,6 +50,7 @@ public final class LocalFiles {
   private static final int END = 64 * 1024;
 
   private final ControlPaths paths;
+  private final EncryptedSources encrypted;
   private final BiFunction<String, Place, String> decryption;
   private final BlockingQueue<Diagnostic> warnings = new LinkedBlockingQueue<>();
   private final Map<Path, Content> files = new ConcurrentHashMap<>();
@@ -81,8 +82,13 @@ public final class LocalFiles {
       BiFunction<String, Place, String> decryption,
       ControlPaths paths) {
     this.paths = paths;
+    this.encrypted = new EncryptedSources(paths);
     this.observer = observer;
     this.decryption = decryption;
+  }
+
+  public EncryptedSources encryptedByGit() {
+    return encrypted;
   }
 
   /** Sets who learns of each use of a file, and of a whole directory. */
@@ -193,6 +199,7 @@ public final class LocalFiles {
         found -> {
           try {
             Content file = FolderReader.digest(found);
+            encrypted.add(found, file);
             observer.accept(found.toString(), file.sha256());
             return file;
           } catch (IOException e) {
@@ -208,6 +215,7 @@ public final class LocalFiles {
           links.tree().entries().stream().anyMatch(FileTree.Entry.Link.class::isInstance);
       FolderReader.Contents followed = hasLinks ? FolderReader.readFollowingLinks(folder) : links;
       observer.accept(folder.toString(), followed.tree().sha256());
+      encrypted.addTree(folder, followed.tree());
       if (!decrypts) {
         return new Trees(followed.tree(), links.tree());
       }
@@ -239,6 +247,7 @@ public final class LocalFiles {
         path,
         found -> {
           Content file = content(found, place);
+          encrypted.add(found, file);
           observer.accept(found.toString(), file.sha256());
           return file;
         });

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
@@ -59,6 +60,7 @@ public final class Preparer {
   private final LocalFiles files;
   private final Redaction redaction;
   private final HiddenArguments hiddenArguments;
+  private final Map<HostName, HiddenFiles> hiddenFiles = new ConcurrentHashMap<>();
   private final ConnectionOptions connection;
   private final TagFilter tags;
   private final RunInputs inputs;
@@ -97,6 +99,12 @@ public final class Preparer {
 
   public HiddenArguments hiddenArguments() {
     return hiddenArguments;
+  }
+
+  /** Returns the hidden files of the host on which a host's call acts. */
+  public HiddenFiles hiddenFiles(ModuleCall<?, ?> call, HostName host) {
+    return hiddenFiles.computeIfAbsent(
+        call.delegate().orElse(host), _ -> new HiddenFiles(files.encryptedByGit()));
   }
 
   /** Returns a preparer whose templates have other texts: see {@link Templates#drafting}. */
@@ -526,6 +534,9 @@ public final class Preparer {
               limits.timeout(),
               task.inherited().noLog().map(value -> templates.holds(value, scope)).orElse(false));
       hiddenArguments.add(call);
+      if (call.noLog()) {
+        hiddenFiles(call, host.host()).add(call);
+      }
       return call;
     }
 

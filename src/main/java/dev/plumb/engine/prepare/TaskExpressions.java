@@ -14,6 +14,7 @@ import dev.plumb.project.playbook.Become;
 import dev.plumb.project.playbook.Loop;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.value.Redaction;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
@@ -28,12 +29,15 @@ import java.util.function.Predicate;
  * Evaluates the keywords of a task that are no arguments, such as its name and {@code until}, when
  * the task runs. A variable that is a fact may contact the host. Thread-safe.
  */
-public record TaskExpressions(RunVars run, Templates templates) {
+public record TaskExpressions(RunVars run, Templates templates, Redaction redaction) {
 
   /** Returns the rendered name, or the name as written if it cannot be rendered. */
   public String name(TaskInstance instance, HostVars host) {
     try {
-      return templates.render(instance.task().name(), scope(instance, host, Map.of())).toString();
+      String name =
+          templates.render(instance.task().name(), scope(instance, host, Map.of())).toString();
+      redaction.registerName(name, instance.task().name().toString());
+      return name;
     } catch (UnknownValueException | BadInputException | UnreachableException e) {
       return instance.task().name().toString();
     }

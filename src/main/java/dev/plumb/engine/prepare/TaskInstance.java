@@ -144,6 +144,11 @@ public final class TaskInstance {
     return play;
   }
 
+  /** Returns the index of the item for which the include around it has added it. */
+  public int itemOfInclude() {
+    return position.item();
+  }
+
   /** Returns a text that no other instance of its play has, and that is the same in each run. */
   public String identity() {
     return Canonical.text(List.of(task.location().place().toString(), position));

@@ -4,7 +4,10 @@ import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.predict.PendingChanges;
+import dev.plumb.engine.prepare.HiddenFiles;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.module.internal.ShowsLines.Fragment;
+import dev.plumb.module.internal.ShowsLines.Hints;
 import dev.plumb.module.internal.ShowsLines.Lines;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -30,7 +33,7 @@ public final class FileTextLoader {
   private static final int MAX_FILES = 100;
   private static final String TOO_LARGE = "it is larger than 256 KiB";
   private static final String PENDING = "an earlier task may change its source";
-  private static final ShellScript TEXT = ShellScript.of(FileTextLoader.class, "file-text.sh");
+  private static final String HIDDEN = "it has text that another task hides";
   private static final ShellScript DIFFERING =
       ShellScript.of(FileTextLoader.class, "differing-files.sh");
 
@@ -41,22 +44,20 @@ public final class FileTextLoader {
    */
   public record Loaded(Change change, List<ShownFile> files, boolean isTree) {}
 
-  /**
-   * @param bytes of a larger file, one more than the limit
-   */
-  private record Text(Bytes bytes, boolean isPrivate) {
-    static final Text EMPTY = new Text(Bytes.EMPTY, false);
-  }
-
   private final ModuleCall<?, ?> call;
   private final HostSession session;
+  private final Hints hints;
+  private final HiddenFiles hidden;
 
-  /** The files to read; then those that could be read. */
-  private final Map<RemotePath, Optional<Text>> texts = new HashMap<>();
+  /** The files to read; then those that could be read, up to one byte beyond the limit. */
+  private final Map<RemotePath, Optional<HostText>> texts = new HashMap<>();
 
   private int files;
 
-  private FileTextLoader(ModuleCall<?, ?> call, HostSession session) {
+  private FileTextLoader(
+      ModuleCall<?, ?> call, HostSession session, Hints hints, HiddenFiles hidden) {
+    this.hints = hints;
+    this.hidden = hidden;
     this.call = call;
     this.session = session;
   }
@@ -68,10 +69,12 @@ public final class FileTextLoader {
       List<Change> changes,
       Function<Change, List<Lines>> lines,
       ModuleCall<?, ?> call,
-      HostSession session) {
+      HostSession session,
+      Hints hints,
+      HiddenFiles hidden) {
     return call.noLog()
         ? changes.stream().map(change -> new Loaded(change, List.of(), false)).toList()
-        : new FileTextLoader(call, session).load(changes, lines);
+        : new FileTextLoader(call, session, hints, hidden).load(changes, lines);
   }
 
   private List<Loaded> load(List<Change> changes, Function<Change, List<Lines>> lines) {
@@ -133,10 +136,21 @@ public final class FileTextLoader {
     switch (lines) {
       case Lines.None(String why) -> own.add(() -> new ShownFile.NoLines("", why));
       case Lines.Edited(String name, Bytes before, Bytes after) ->
-          own.add(() -> new ShownFile.Texts(name, before, after, false));
+          own.add(() -> new ShownFile.Entries(new ShownFile.Texts(name, before, after, false)));
       case Lines.Written(RemotePath path, Content after) ->
-          add(own, () -> ofWritten(path, after, false));
-      case Lines.Copied(RemotePath source, RemotePath path) -> add(own, () -> ofCopy(source, path));
+          add(
+              own,
+              () ->
+                  unlessPrivate(
+                      path, ofWritten(path, after, false), file -> whyPrivate(path, file)));
+      case Lines.Copied(RemotePath source, RemotePath path) ->
+          add(
+              own,
+              () ->
+                  unlessPrivate(
+                      path,
+                      ofCopy(source, path),
+                      file -> whyPrivateSource(source).or(() -> whyPrivate(path, file))));
       case Lines.CopiedTree tree -> addTree(own, tree);
     }
   }
@@ -189,20 +203,71 @@ public final class FileTextLoader {
         && file.after() instanceof Content.Inline(Bytes after)) {
       return () -> new ShownFile.Texts(file.path().value(), before, after, false);
     }
-    return ofWritten(
-        file.path(), file.after(), hasDigests(change) && change.before().equals("absent"));
+    // People rely on the diff of a text that a task holds itself, whatever the mode of its file.
+    return unlessPrivate(
+        file.path(),
+        ofWritten(
+            file.path(), file.after(), hasDigests(change) && change.before().equals("absent")),
+        shown ->
+            file.after() instanceof Content.Inline
+                ? whyPrivateText(shown)
+                : whyPrivate(file.path(), shown));
+  }
+
+  /** Withholds the lines of a file if there is a reason, and then also those of its copies. */
+  private Supplier<ShownFile> unlessPrivate(
+      RemotePath path,
+      Supplier<ShownFile> loaded,
+      Function<ShownFile.Texts, Optional<String>> reason) {
+    return () -> {
+      ShownFile file = loaded.get();
+      if (file instanceof ShownFile.Texts both) {
+        Optional<String> why = reason.apply(both);
+        if (why.isPresent()) {
+          hidden.add(path);
+          return new ShownFile.Private(both, why.get());
+        }
+      }
+      return file;
+    };
+  }
+
+  private Optional<String> whyPrivate(RemotePath path, ShownFile.Texts file) {
+    if (file.isPrivate() || hints.makesPrivate()) {
+      return Optional.of("other users cannot read it");
+    }
+    return whyPrivateText(file).or(() -> Optional.of(HIDDEN).filter(_ -> hidden.contains(path)));
+  }
+
+  private Optional<String> whyPrivateSource(RemotePath source) {
+    return text(source).map(HostText::isPrivate).orElse(true)
+        ? Optional.of("other users cannot read its source")
+        : Optional.of(HIDDEN).filter(_ -> hidden.contains(source));
+  }
+
+  private Optional<String> whyPrivateText(ShownFile.Texts file) {
+    if (hidden.isEncrypted(file.after())
+        || hints.fragments().stream().map(Fragment::text).anyMatch(hidden::isEncrypted)) {
+      return Optional.of("a filter of git may encrypt its source");
+    }
+    return Optional.of(HIDDEN)
+        .filter(
+            _ ->
+                hints.fragments().stream()
+                    .flatMap(each -> each.path().stream())
+                    .anyMatch(hidden::contains));
   }
 
   private Supplier<ShownFile> ofWritten(RemotePath path, Content after, boolean isNew) {
     if (after.size() > MAX_BYTES) {
       return none(path, TOO_LARGE);
     }
-    Optional<Text> text = PendingChanges.load(after).map(bytes -> new Text(bytes, false));
+    Optional<HostText> text = PendingChanges.load(after).map(bytes -> new HostText(bytes, false));
     if (text.isEmpty()) {
       return none(path, "its source has changed during the run");
     }
     if (isNew || text.get().bytes().text().indexOf(0) >= 0) {
-      return () -> shown(path, Optional.of(Text.EMPTY), text);
+      return () -> shown(path, Optional.of(HostText.EMPTY), text);
     }
     request(path);
     return () -> shown(path, text(path), text);
@@ -211,8 +276,10 @@ public final class FileTextLoader {
   private Supplier<ShownFile> ofCopy(RemotePath source, RemotePath path) {
     PendingChanges pending = session.pendingChanges();
     if (pending.mayChangeContent(source)) {
-      return pending
-          .loadText(source)
+      Optional<Bytes> later = pending.loadText(source);
+      // An edit keeps the mode and the other lines of the source.
+      later.ifPresent(_ -> request(source));
+      return later
           .map(text -> ofWritten(path, new Content.Inline(text), false))
           .orElseGet(() -> none(path, PENDING));
     }
@@ -225,15 +292,16 @@ public final class FileTextLoader {
     return () -> new ShownFile.NoLines(path.value(), why);
   }
 
-  private static ShownFile shown(RemotePath path, Optional<Text> before, Optional<Text> after) {
+  private static ShownFile shown(
+      RemotePath path, Optional<HostText> before, Optional<HostText> after) {
     if (before.isEmpty() || after.isEmpty()) {
       return new ShownFile.NoLines(
           path.value(),
           (before.isEmpty() ? "it" : "its source")
               + " cannot be read, or only through another user's link");
     }
-    Text old = before.get();
-    Text next = after.get();
+    HostText old = before.get();
+    HostText next = after.get();
     return Math.max(old.bytes().size(), next.bytes().size()) > MAX_BYTES
         ? new ShownFile.NoLines(path.value(), TOO_LARGE)
         : new ShownFile.Texts(
@@ -244,16 +312,16 @@ public final class FileTextLoader {
     texts.put(path, Optional.empty());
   }
 
-  private Optional<Text> text(RemotePath path) {
+  private Optional<HostText> text(RemotePath path) {
     return texts.getOrDefault(path, Optional.empty());
   }
 
   private void read() {
     List<RemotePath> paths = texts.keySet().stream().sorted().toList();
-    String most = Integer.toString(MAX_BYTES + 1);
     Probe<List<Exec>> all =
         new Probe<>(
-            paths.stream().map(path -> TEXT.command(most, path.value())).toList(), Reading::of);
+            paths.stream().map(path -> HostText.question(path.value(), MAX_BYTES + 1)).toList(),
+            Reading::of);
     if (!paths.isEmpty()
         && session.query(Cause.FILE_CONTENTS, call.runAs(), all)
             instanceof Reading.Observed<List<Exec>>(var answers)) {
@@ -265,13 +333,9 @@ public final class FileTextLoader {
     }
   }
 
-  private static Optional<Text> parse(byte[] answer) {
-    for (int end = 1; end < Math.min(answer.length, 6); end++) {
-      if (answer[end] == '\n') {
-        return Optional.of(
-            new Text(Bytes.of(answer, end + 1, answer.length), answer[end - 1] == '0'));
-      }
-    }
-    return Optional.of(Text.EMPTY).filter(_ -> answer.length == 0);
+  private Optional<HostText> parse(byte[] answer) {
+    return answer.length == 0
+        ? Optional.of(HostText.EMPTY)
+        : HostText.parse(answer, session, call.instance().play().place().source().name());
   }
 }

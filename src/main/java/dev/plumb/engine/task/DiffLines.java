@@ -32,10 +32,12 @@ final class DiffLines {
   List<String> of(ShownFile file, Optional<Hints> hints, HostName host) {
     return switch (file) {
       case ShownFile.NoLines(String subject, String why) -> none(subject, why);
+      case ShownFile.Private(var texts, String why) -> none(texts.name(), why);
+      case ShownFile.Entries(var texts) -> limited(texts.name(), lines(texts, hints, false), host);
       case ShownFile.Texts texts ->
           hints.isPresent()
-              ? limited(texts.name(), lines(texts, hints), host)
-              : lines(texts, hints);
+              ? limited(texts.name(), lines(texts, hints, true), host)
+              : lines(texts, hints, true);
     };
   }
 
@@ -49,15 +51,17 @@ final class DiffLines {
     return redaction.apply(text).replace("\r", "\\u000d").replace("\n", "\\u000a");
   }
 
-  private List<String> lines(ShownFile.Texts file, Optional<Hints> hints) {
+  private List<String> lines(ShownFile.Texts file, Optional<Hints> hints, boolean hasContext) {
     if (isLargeSecret(file.before()) || isLargeSecret(file.after())) {
       return none(file.name(), "it has a secret, and is larger than 256 KiB");
     }
+    String name = oneLine(file.name());
+    String before = redaction.unwrap(file.before().utf8());
+    String after = redaction.unwrap(file.after().utf8());
     List<String> diff =
-        TextDiff.unified(
-            oneLine(file.name()),
-            redaction.unwrap(file.before().utf8()),
-            redaction.unwrap(file.after().utf8()));
+        hasContext
+            ? TextDiff.unified(name, before, after)
+            : TextDiff.withoutContext(name, before, after);
     if (diff.isEmpty() && !file.before().equals(file.after())) {
       return none(file.name(), "only the ends of lines, or bytes that are no UTF-8, differ");
     }

@@ -69,6 +69,7 @@ public final class EventPublisher {
   private final EventSink sink;
   private final Clock clock;
   private final Redaction redaction;
+  private final Redaction values;
   private final HiddenArguments hiddenArguments;
   private final boolean diffs;
   private final DiffLines diffLines;
@@ -90,9 +91,10 @@ public final class EventPublisher {
     this.sink = sink;
     this.clock = clock;
     this.redaction = redaction;
+    this.values = redaction.withoutNames();
     this.hiddenArguments = hiddenArguments;
     this.diffs = diffs;
-    this.diffLines = new DiffLines(redaction);
+    this.diffLines = new DiffLines(values);
     this.guard = guard;
     this.applied = applied;
   }
@@ -150,10 +152,12 @@ public final class EventPublisher {
   /** Masks names and warnings; results are masked where they are created. */
   private Event masked(Event event) {
     return switch (event) {
-      case Event.PlayStarted(String play, Place at, List<HostName> hosts) ->
-          new Event.PlayStarted(redaction.apply(play), at, hosts);
+      case Event.PlayStarted(String play, Place at, List<HostName> hosts) -> {
+        hosts.forEach(host -> redaction.registerName(host.value()));
+        yield new Event.PlayStarted(name(play), at, hosts);
+      }
       case Event.TaskStarted(String task, String module, Place at) ->
-          new Event.TaskStarted(redaction.apply(task), module, at);
+          new Event.TaskStarted(name(task), module, at);
       case Event.Warned(Diagnostic warning) ->
           new Event.Warned(
               new Diagnostic(
@@ -185,6 +189,11 @@ public final class EventPublisher {
     };
   }
 
+  private String name(String text) {
+    redaction.registerName(text, "");
+    return redaction.apply(text);
+  }
+
   public void warn(Diagnostic warning) {
     publish(new Event.Warned(warning));
   }
@@ -200,6 +209,8 @@ public final class EventPublisher {
 
   TaskEvents taskEvents(
       TaskInstance instance, String task, HostRun host, List<String> includeItems) {
+    instance.task().location().role().ifPresent(role -> redaction.registerName(role.name()));
+    redaction.registerName(instance.task().location().place().source().name());
     return new TaskEvents(instance, task, host, includeItems, clock.instant());
   }
 
@@ -253,8 +264,9 @@ public final class EventPublisher {
       for (FileTextLoader.Loaded each : loaded) {
         shownFiles.put(key(each.change()), each.files());
         for (ShownFile file : each.isTree() ? each.files() : List.<ShownFile>of()) {
-          if (file instanceof ShownFile.Texts(String name, Bytes before, Bytes after, _)) {
-            guard.showsCopy(host.name(), redaction.apply(name), List.of(before, after));
+          ShownFile read = file instanceof ShownFile.Private hidden ? hidden.texts() : file;
+          if (read instanceof ShownFile.Texts(String name, Bytes before, Bytes after, _)) {
+            guard.showsCopy(host.name(), values.apply(name), List.of(before, after));
           }
         }
       }
@@ -338,7 +350,7 @@ public final class EventPublisher {
     private TaskResult result(
         Outcome outcome, Optional<String> item, Excuse excuse, boolean hidden, boolean ended) {
       return new TaskResult(
-          redaction.apply(instance.play().name()),
+          name(instance.play().name()),
           redaction.apply(task),
           instance.task().module(),
           host.name(),
@@ -366,7 +378,7 @@ public final class EventPublisher {
     }
 
     private String label(String text) {
-      return Redaction.withoutControls(redaction.head(text, MAX_LABEL_LENGTH));
+      return Redaction.withoutControls(values.head(text, MAX_LABEL_LENGTH));
     }
 
     private ResultScope scope(Outcome outcome, boolean hidden) {
@@ -450,7 +462,7 @@ public final class EventPublisher {
           .filter(_ -> isChange || outcome.status() == Status.UNKNOWN)
           .map(
               call ->
-                  hidden || call.noLog() ? HIDDEN : DeclaredArguments.of(call, hasDiff, redaction));
+                  hidden || call.noLog() ? HIDDEN : DeclaredArguments.of(call, hasDiff, values));
     }
 
     /** A request that serves several tasks is charged to each by the time of its commands. */
@@ -509,7 +521,7 @@ public final class EventPublisher {
 
     private TaskResult.PropertyChange.Wording words(Change change, boolean hidden, boolean secret) {
       return new TaskResult.PropertyChange.Wording(
-          redaction.filter(change.property()),
+          values.filter(change.property()),
           hidden ? HIDDEN : value(change.before(), secret),
           hidden ? HIDDEN : value(change.after(), secret));
     }
@@ -521,8 +533,7 @@ public final class EventPublisher {
 
     /** With the digest of a file, anybody could test guesses of a secret in it. */
     private String value(String text, boolean ofSecretFile) {
-      return redaction.filter(
-          ofSecretFile && text.startsWith(DIGEST) ? DIGEST + Secret.MASK : text);
+      return values.filter(ofSecretFile && text.startsWith(DIGEST) ? DIGEST + Secret.MASK : text);
     }
 
     private List<String> lines(Change change) {

@@ -81,8 +81,8 @@ public final class FileSecrets {
   }
 
   private boolean isEncrypted(String text) {
-    return redaction.hasSecret(text)
-        && text.lines().allMatch(line -> line.strip().length() < 4 || redaction.isSecret(line));
+    return text.lines().allMatch(line -> line.strip().length() < 4 || redaction.isSecret(line))
+        && redaction.hasSecret(text);
   }
 
   private static boolean isSecretFile(

@@ -7,6 +7,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.predict.Impact;
+import dev.plumb.engine.prepare.HiddenFiles;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.FileTextLoader;
@@ -31,6 +32,7 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -171,15 +173,21 @@ record HostCall<S extends Record, T>(
     List<Change> described =
         ShowsVersions.of(module, call.spec(), state, changes, session().pendingChanges());
     if (!task.context().mode().diffs(call.instance())) {
+      if (!changes.isEmpty() && !call.instance().task().inherited().options().diff().orElse(true)) {
+        hiddenFiles().add(call);
+      }
       return described;
     }
+    Optional<ShowsLines.Hints> hints = ShowsLines.hintsOf(module, call.spec(), state);
     List<FileTextLoader.Loaded> loaded =
         FileTextLoader.load(
             described,
             change -> ShowsLines.of(module, call.spec(), state, change),
             call,
-            session());
-    task.outcomes().show(loaded, ShowsLines.hintsOf(module, call.spec()));
+            session(),
+            hints.orElse(ShowsLines.Hints.NONE),
+            hiddenFiles());
+    task.outcomes().show(loaded, hints);
     return loaded.stream().map(FileTextLoader.Loaded::change).toList();
   }
 
@@ -187,6 +195,10 @@ record HostCall<S extends Record, T>(
   @SuppressWarnings("unchecked") // The impact was made of a state of this module.
   List<Change> shown(Impact impact) {
     return impact.state().map(state -> shown(impact.changes(), (T) state)).orElse(List.of());
+  }
+
+  private HiddenFiles hiddenFiles() {
+    return task.context().preparer().hiddenFiles(call, task.host().name());
   }
 
   ProbedCall<S, T> probed(T state) {

@@ -1,12 +1,15 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.internal.SubjectArguments;
 import dev.plumb.project.playbook.Loop;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Names the items of the looped includes around a task. */
 final class IncludeItems {
@@ -21,10 +24,11 @@ final class IncludeItems {
       TaskInstance include = inner.includedBy().get();
       // Nested loops can have the same variable, so each has its value one level below.
       Map<String, Value> vars = inner.outerVars();
+      int index = inner.itemOfInclude();
       include
           .task()
           .loop()
-          .flatMap(loop -> label(on, include, loop, vars))
+          .flatMap(loop -> label(on, include, loop, vars, index))
           .ifPresent(labels::addFirst);
       inner = include;
     }
@@ -32,7 +36,7 @@ final class IncludeItems {
   }
 
   private static Optional<String> label(
-      TaskOnHost on, TaskInstance include, Loop loop, Map<String, Value> vars) {
+      TaskOnHost on, TaskInstance include, Loop loop, Map<String, Value> vars, int index) {
     Optional<Value> noLog = include.task().inherited().noLog();
     if (noLog.isPresent()
         && preview(on, include, noLog.get(), vars)
@@ -43,8 +47,26 @@ final class IncludeItems {
     // A label often exists to keep the item out of reports, so the item never stands in for it.
     return loop.label()
         .map(label -> preview(on, include, label, vars))
-        .orElseGet(() -> Optional.ofNullable(vars.get(loop.itemVar())))
+        .orElseGet(
+            () -> Optional.ofNullable(vars.get(loop.itemVar())).map(item -> name(item, index)))
         .map(Value::toString);
+  }
+
+  /** The other values of an item may be meant only for an inner task with {@code no_log}. */
+  private static Value name(Value item, int index) {
+    Stream<Value> names = Stream.of(item);
+    if (item instanceof Value.Entries entries) {
+      boolean isPair = entries.map().keySet().equals(Set.of("key", "value"));
+      names =
+          (isPair
+                  ? Stream.of("key")
+                  : Stream.concat(Stream.of("name"), SubjectArguments.NAMES.stream()))
+              .flatMap(key -> entries.get(key).stream());
+    }
+    return names
+        .filter(each -> !(each instanceof Value.Entries || each instanceof Value.Items))
+        .findFirst()
+        .orElseGet(() -> Value.text("item " + (index + 1)));
   }
 
   private static Optional<Value> preview(

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -45,8 +46,8 @@ import java.util.zip.GZIPOutputStream;
  * @param texts the files by their paths, as texts
  * @param omitted the paths that were left out
  * @param attributes those of each path, if a file mentions {@code filetree}
- * @param archive a compressed tar file, which also has the omitted paths, the attributes and the
- *     history
+ * @param archive a compressed tar file, which also has the omitted and the encrypted paths, the
+ *     attributes and the history
  */
 public record Bundle(
     Map<String, String> texts,
@@ -55,6 +56,7 @@ public record Bundle(
     Bytes archive) {
   private static final String OMITTED = ".plumb-omitted";
   private static final String ATTRIBUTES = ".plumb-attributes";
+  private static final String ENCRYPTED = ".plumb-encrypted";
   private static final String HISTORY = ".plumb-history";
 
   private static final String IGNORED = ".plumbignore";
@@ -66,7 +68,16 @@ public record Bundle(
   }
 
   public static NavigableSet<String> omittedFrom(Path unpacked) {
-    return Stream.of(attachment(unpacked.resolve(OMITTED)).split("\0"))
+    return paths(unpacked.resolve(OMITTED));
+  }
+
+  /** Returns the paths that the submitter's git encrypts; empty for plumb 0.6.0 and older. */
+  static Optional<Set<String>> encryptedIn(Path unpacked) {
+    return Optional.of(unpacked.resolve(ENCRYPTED)).filter(Files::exists).map(Bundle::paths);
+  }
+
+  private static NavigableSet<String> paths(Path list) {
+    return Stream.of(attachment(list).split("\0"))
         .filter(path -> !path.isEmpty())
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -115,6 +126,8 @@ public record Bundle(
       packer.entries.add(
           new FileTree.Entry.File(OMITTED, Content.utf8(String.join("\0", packer.omitted)), false));
       packer.entries.add(new FileTree.Entry.File(HISTORY, Content.utf8(history), false));
+      packer.entries.add(
+          new FileTree.Entry.File(ENCRYPTED, Content.utf8(packer.encrypted()), false));
       packer.entries.sort(Comparator.comparing(FileTree.Entry::path));
       try (OutputStream out = new GZIPOutputStream(archive)) {
         TarWriter.write(new FileTree(folder.toString(), packer.entries), true, out);
@@ -154,6 +167,15 @@ public record Bundle(
         }
       }
       return Value.map(all);
+    }
+
+    private String encrypted() {
+      return ControlPaths.LOCAL
+          .encryptedByGit(texts.keySet().stream().map(folder::resolve).toList())
+          .stream()
+          .map(file -> folder.relativize(file).toString())
+          .sorted()
+          .collect(Collectors.joining("\0"));
     }
 
     private boolean leavesOut(String path) {

@@ -7,10 +7,13 @@ import dev.plumb.value.ControlPaths;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The part of the submitter's files that a {@link Bundle} has. Tasks use the submitter's paths, and
@@ -105,6 +108,23 @@ public record ProjectCopy(
             .get()
             .get(name.toString())
             .orElseThrow(() -> unavailable("the owner and times of " + absolute(path)));
+  }
+
+  @Override
+  public Set<Path> encryptedByGit(Collection<Path> files) {
+    return Bundle.encryptedIn(folder)
+        .map(
+            names ->
+                files.stream().filter(file -> isAmong(names, file)).collect(Collectors.toSet()))
+        .orElseGet(() -> LOCAL.encryptedByGit(files));
+  }
+
+  private boolean isAmong(Set<String> names, Path file) {
+    try {
+      return names.contains(folder.toRealPath().relativize(file.toRealPath()).toString());
+    } catch (IOException _) {
+      return true;
+    }
   }
 
   @Override

@@ -21,7 +21,10 @@ public interface ShowsLines<S extends Record, T> {
   /** Where the lines of a change are. */
   sealed interface Lines {
 
-    /** Both texts are known. The name is a path, or a few words for a text without one. */
+    /**
+     * Both texts of a table are known, and only the changed lines are shown. The name is a path, or
+     * a few words for a text without one.
+     */
     record Edited(String name, Bytes before, Bytes after) implements Lines {}
 
     /** The old text is on the host. A file that is removed gets the empty text. */
@@ -47,10 +50,26 @@ public interface ShowsLines<S extends Record, T> {
    *
    * @param source the name of the file that is copied, or the empty text
    * @param mode the mode that the task declares, or else that of its source
+   * @param setsMode whether the file gets that mode
+   * @param fragments the texts that it is joined from
    */
-  record Hints(String source, Optional<FileMode> mode) {
+  record Hints(String source, Optional<FileMode> mode, boolean setsMode, List<Fragment> fragments) {
     public static final Hints NONE = new Hints("", Optional.empty());
+
+    public Hints(String source, Optional<FileMode> mode) {
+      this(source, mode, true, List.of());
+    }
+
+    /** Returns whether the task keeps other users from reading the file. */
+    public boolean makesPrivate() {
+      return setsMode && mode.filter(each -> (each.bits() & 04) == 0).isPresent();
+    }
   }
+
+  /**
+   * @param path empty for one of the control machine
+   */
+  record Fragment(Optional<RemotePath> path, Bytes text) {}
 
   /** Returns the lines of a change without {@link Change#file}: those of the files it writes. */
   default List<Lines> lines(S spec, T found, Change change) {
@@ -58,7 +77,7 @@ public interface ShowsLines<S extends Record, T> {
   }
 
   /** Returns the hints; empty if the whole text is the task's own. */
-  default Optional<Hints> hints(S spec) {
+  default Optional<Hints> hints(S spec, T found) {
     return Optional.of(Hints.NONE);
   }
 
@@ -95,12 +114,13 @@ public interface ShowsLines<S extends Record, T> {
 
   /** Returns the hints of any module. */
   @SuppressWarnings("unchecked") // A module implements both interfaces for its own types.
-  static <S extends Record, T> Optional<Hints> hintsOf(TaskModule<S, T> module, S spec) {
+  static <S extends Record, T> Optional<Hints> hintsOf(TaskModule<S, T> module, S spec, T found) {
     if (module instanceof DecoratedModule<?, ?, ?> decorated) {
-      return hintsOf(((DecoratedModule<S, T, Object>) decorated).inner(), spec);
+      DecoratedModule<S, T, Object> outer = (DecoratedModule<S, T, Object>) decorated;
+      return hintsOf(outer.inner(), spec, outer.innerState(found));
     }
     return module instanceof ShowsLines<?, ?> shows
-        ? ((ShowsLines<S, T>) shows).hints(spec)
+        ? ((ShowsLines<S, T>) shows).hints(spec, found)
         : Optional.empty();
   }
 }

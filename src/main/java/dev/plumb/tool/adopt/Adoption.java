@@ -108,8 +108,9 @@ public final class Adoption {
     Selection selection = new Selection(request.things());
     try {
       report.verdicts.addAll(new DriftedTasks(users, tree, secrets, selection).adopt(report.notes));
-      UndeclaredTasks tasks = new UndeclaredTasks(host, found, tree, secrets, isAnsible());
-      tasks.select(selection, request.takesUsual());
+      UndeclaredTasks tasks =
+          new UndeclaredTasks(host, found, tree, secrets, selection, isAnsible());
+      tasks.select(request.takesUsual());
       undeclared = tasks;
     } catch (UnreachableException e) {
       throw new BadInputException(e.reason());

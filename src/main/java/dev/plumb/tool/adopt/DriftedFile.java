@@ -2,6 +2,7 @@ package dev.plumb.tool.adopt;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
+import dev.plumb.engine.session.HostText;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.internal.PlacesContents.Placed;
@@ -57,7 +58,7 @@ final class DriftedFile {
   /**
    * Returns the files that give the host's content once they are edited; none if it has no source.
    */
-  List<Path> adopt() {
+  List<Path> adopt(Selection selection) {
     Optional<Path> copied =
         CheckedHost.placed(call.call().spec()).stream()
             .filter(each -> each.isWrittenBy(change))
@@ -75,7 +76,9 @@ final class DriftedFile {
           "The project also reads its source as a template, variables or tasks, where the host's text would become code. Edit %s."
               .formatted(tree.shown(copied.get())));
     }
-    HostFile found = HostFile.read(host.host().session(), call.call().runAs(), file.path().value());
+    HostText found =
+        HostFile.read(
+            host, call.call().runAs(), file.path().value(), selection.has(file.path().value()));
     if (!change.before().equals(Change.UNKNOWN) && !hasFound(change, found.bytes().sha256())) {
       throw new NotAdoptableException("It has changed since the check. Try again.");
     }
@@ -106,6 +109,9 @@ final class DriftedFile {
                 advice));
     if (copied.isEmpty() && file.after() instanceof Content.Inline(Bytes rendered)) {
       secrets.refuse(file.path().value(), "", rendered, withOpeners(found.bytes()), false, advice);
+    }
+    if (found.isPrivate()) {
+      edits.values().forEach(tree::keepPrivate);
     }
     users.prove(all, call, change, found.bytes().sha256(), tree);
     edits.forEach(

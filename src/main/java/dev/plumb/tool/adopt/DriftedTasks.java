@@ -90,7 +90,9 @@ record DriftedTasks(SourceUsers users, WorkingTree tree, Secrets secrets, Select
     }
     try {
       List<Path> sources =
-          isWholeFile ? new DriftedFile(users, tree, secrets, call, change).adopt() : List.of();
+          isWholeFile
+              ? new DriftedFile(users, tree, secrets, call, change).adopt(selection)
+              : List.of();
       return Optional.of(
           sources.isEmpty()
               ? Verdict.refused(thing, placeToEdit(call, change, shown))

@@ -1,49 +1,48 @@
 package dev.plumb.tool.adopt;
 
 import dev.plumb.engine.event.RoundTrip;
-import dev.plumb.engine.session.FileTextLoader;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.HostText;
 import dev.plumb.remote.RunAs;
-import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Bytes;
 
-/**
- * The content of a file on the host.
- *
- * @param isPrivate whether others than its owner and group cannot read it
- */
-record HostFile(Bytes bytes, boolean isPrivate) {
+/** Reads the files of the host that is adopted from. */
+final class HostFile {
 
   private static final int MAX_BYTES = 8 << 20;
 
-  /** It follows no link that another user has planted. */
-  private static final ShellScript TEXT = ShellScript.of(FileTextLoader.class, "file-text.sh");
+  private HostFile() {}
 
-  static HostFile read(HostSession session, RunAs as, String path) {
+  /**
+   * @param isNamed whether the user has asked for this very file
+   */
+  static HostText read(CheckedHost host, RunAs as, String path, boolean isNamed) {
+    HostSession session = host.host().session();
     byte[] answer =
         ask(
             session,
             as,
             Probe.of(
-                TEXT.command(Integer.toString(MAX_BYTES + 1), path),
+                HostText.question(path, MAX_BYTES + 1),
                 ended ->
                     ended.succeeded()
                         ? Reading.of(ended.stdout().toArray())
                         : Reading.<byte[]>unreadable(ended.err().strip())));
-    int end = 0;
-    while (end < answer.length && answer[end] != '\n') {
-      end++;
-    }
-    if (end == 0 || end == answer.length) {
-      throw new NotAdoptableException("It is no regular file on the host.");
-    }
-    if (answer.length - end - 1 > MAX_BYTES) {
+    String playbook = host.run().plays().getFirst().target().play().place().source().name();
+    HostText text =
+        HostText.parse(answer, session, playbook)
+            .orElseThrow(() -> new NotAdoptableException("It is no regular file on the host."));
+    if (text.bytes().size() > MAX_BYTES) {
       throw new NotAdoptableException(
           "It is larger than 8 MiB. Copy it into the project yourself.");
     }
-    return new HostFile(Bytes.of(answer, end + 1, answer.length), answer[end - 1] == '0');
+    if (text.isPrivate() && !isNamed) {
+      throw new NotAdoptableException(
+          "Other users cannot read %s, so it may have secrets. To adopt it, name its whole path."
+              .formatted(path));
+    }
+    return text;
   }
 
   static <T> T ask(HostSession session, RunAs as, Probe<T> probe) {

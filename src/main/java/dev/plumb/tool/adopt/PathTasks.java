@@ -1,5 +1,6 @@
 package dev.plumb.tool.adopt;
 
+import dev.plumb.engine.session.HostText;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.module.PathUse;
@@ -17,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Makes the tasks for an undeclared file, directory, link or unit. */
-record PathTasks(CheckedHost host, RunAs as, Secrets secrets) {
+record PathTasks(
+    CheckedHost host, RunAs as, Secrets secrets, Selection selection, WorkingTree tree) {
 
   private static final String UNIT =
       "/etc/systemd/system/[\\w.:-]+\\.(service|timer|socket|path|mount|automount|target)";
@@ -97,7 +99,12 @@ record PathTasks(CheckedHost host, RunAs as, Secrets secrets) {
   }
 
   private NewTask file(RemotePath path, FileAttributes found) {
-    HostFile content = HostFile.read(host.host().session(), as, path.value());
+    HostText content =
+        HostFile.read(
+            host, as, path.value(), selection.has(path.value()) || selection.has(path.name()));
+    if (content.isPrivate()) {
+      tree.keepPrivate(content.bytes());
+    }
     secrets.refuse(
         path.value(),
         "",

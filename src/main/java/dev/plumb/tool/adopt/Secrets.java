@@ -78,6 +78,6 @@ record Secrets(Redaction redaction) {
     return new FileSecrets(
         new ShownFile.Texts(name, before, after, isPrivate),
         Optional.of(new ShowsLines.Hints(source, Optional.empty())),
-        redaction);
+        redaction.withoutNames());
   }
 }

@@ -40,6 +40,7 @@ final class UndeclaredTasks {
   private final UndeclaredThings found;
   private final WorkingTree tree;
   private final Redaction redaction;
+  private final Selection selection;
   private final PathTasks paths;
   private final AccessTasks access;
 
@@ -48,7 +49,9 @@ final class UndeclaredTasks {
       UndeclaredThings found,
       WorkingTree tree,
       Secrets secrets,
+      Selection selection,
       boolean isAnsible) {
+    this.selection = selection;
     this.host = host;
     this.found = found;
     this.tree = tree;
@@ -64,7 +67,7 @@ final class UndeclaredTasks {
                 .anyMatch(root::equals)
             ? root
             : RunAs.LOGIN;
-    this.paths = new PathTasks(host, as, secrets);
+    this.paths = new PathTasks(host, as, secrets, selection, tree);
     this.access = new AccessTasks(host, as, secrets, isAnsible, names(Thing.MEMBERSHIP));
   }
 
@@ -83,7 +86,7 @@ final class UndeclaredTasks {
   /**
    * @param takesUsual whether all in the usual places is wanted, not only drift
    */
-  void select(Selection selection, boolean takesUsual) {
+  void select(boolean takesUsual) {
     // The search lists the last line of a crontab first, and its variables must precede its jobs.
     for (Candidate each : found.all().reversed()) {
       Addition addition = each.addition().orElseThrow();

@@ -9,13 +9,13 @@ import dev.plumb.engine.task.FileSecrets;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.ControlPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 public final class WorkingTree {
 
   private static final String COPIES = ".plumb/adopt";
+  private static final String FORMAT = "plumb_adopt 1";
   private static final Pattern OWN_YAML =
       Pattern.compile(
           "(?s)(.*/)?((group|host)_vars/.*|(vars|defaults|tasks|handlers)/[^/]*\\.(ya?ml|json))");
@@ -38,7 +39,7 @@ public final class WorkingTree {
   /**
    * @param before empty for a new file
    */
-  private record Edit(Optional<Bytes> before, Bytes after) {}
+  private record Edit(Optional<Bytes> before, Bytes after, boolean isPrivate) {}
 
   private final Path root;
   private final Path working;
@@ -47,6 +48,8 @@ public final class WorkingTree {
 
   /** By real paths. */
   private final Map<Path, Edit> edits = new LinkedHashMap<>();
+
+  private final Set<Bytes> privateTexts = new HashSet<>();
 
   public WorkingTree(Path root, ProcessEnvironment environment) {
     this.root = real(root);
@@ -207,12 +210,19 @@ public final class WorkingTree {
         .orElse("");
   }
 
+  /** Notes that a later edit with this content has text of a private file of the host. */
+  void keepPrivate(Bytes content) {
+    privateTexts.add(content);
+  }
+
   void replace(Path named, Bytes before, Bytes after) {
-    edits.put(real(named), new Edit(Optional.of(before), after));
+    Edit earlier = edits.get(real(named));
+    boolean isPrivate = privateTexts.contains(after) || (earlier != null && earlier.isPrivate());
+    edits.put(real(named), new Edit(Optional.of(before), after, isPrivate));
   }
 
   void create(Path path, Bytes content) {
-    edits.put(path, new Edit(Optional.empty(), content));
+    edits.put(path, new Edit(Optional.empty(), content, privateTexts.contains(content)));
   }
 
   /** Returns the new contents of the files that exist. */
@@ -229,9 +239,20 @@ public final class WorkingTree {
   /** Returns the masked lines of a unified diff of all edits. */
   List<String> diff(Secrets secrets) {
     List<String> lines = new ArrayList<>();
+    Set<Path> encrypted = ControlPaths.LOCAL.encryptedByGit(edits.keySet());
     edits.forEach(
         (path, edit) -> {
           String name = shown(path);
+          if (encrypted.contains(path) || edit.isPrivate()) {
+            lines.add(
+                "(no lines of %s: %s)"
+                    .formatted(
+                        name,
+                        encrypted.contains(path)
+                            ? "a filter of git may encrypt it"
+                            : "the host's file is private; read it before you commit"));
+            return;
+          }
           Bytes before = edit.before().orElse(Bytes.EMPTY);
           List<String> diff = TextDiff.unified(name, before.utf8(), edit.after().utf8());
           if (diff.size() < 2) {
@@ -261,7 +282,8 @@ public final class WorkingTree {
   /** Writes the edits. Without git, returns the directory that has copies of the former files. */
   Optional<String> write() {
     Path current = root;
-    try {
+    boolean keepsCopies = !isRepository && !replacements().isEmpty();
+    try (StagedFiles staged = new StagedFiles()) {
       for (Map.Entry<Path, Edit> each : edits.entrySet()) {
         current = each.getKey();
         if (each.getValue().before().isPresent()
@@ -269,42 +291,50 @@ public final class WorkingTree {
           throw new IOException("it has changed in the meantime");
         }
       }
-      for (Map.Entry<Path, Edit> each : edits.entrySet()) {
-        current = each.getKey();
-        write(current, each.getValue());
+      if (keepsCopies) {
+        current = root.resolve(COPIES);
+        keepCopies(current);
       }
+      // A new playbook appears only after its sources.
+      for (Map.Entry<Path, Edit> each : List.copyOf(edits.entrySet()).reversed()) {
+        current = each.getKey();
+        Edit edit = each.getValue();
+        if (edit.before().isPresent()) {
+          staged.replace(current, edit.after());
+        } else {
+          staged.create(current, edit.after(), edit.isPrivate());
+        }
+      }
+      staged.commit();
     } catch (IOException e) {
       throw new BadInputException(
           "File not written",
           "plumb cannot write %s: %s.".formatted(shown(current), e.getMessage()));
     }
-    return Optional.of(shown(root.resolve(COPIES)))
-        .filter(_ -> !isRepository && !replacements().isEmpty());
+    return Optional.of(shown(root.resolve(COPIES))).filter(_ -> keepsCopies);
   }
 
-  private void write(Path path, Edit edit) throws IOException {
-    Path directory = Objects.requireNonNull(path.getParent());
-    if (edit.before().isEmpty()) {
-      Files.createDirectories(directory);
-      Files.write(path, edit.after().toArray(), StandardOpenOption.CREATE_NEW);
-      return;
+  /** A directory that names no format has the first one. */
+  private void keepCopies(Path directory) throws IOException {
+    Path marker = directory.resolve(".format");
+    String format = Files.exists(marker) ? InputFile.text(marker).strip() : FORMAT;
+    if (!format.equals(FORMAT)) {
+      throw new BadInputException(
+          "Unknown format",
+          "%s has the format \"%s\", but this plumb writes \"%s\". Upgrade plumb."
+              .formatted(shown(directory), format, FORMAT));
     }
-    if (!isRepository) {
-      Bytes before = edit.before().get();
-      Path copy =
-          root.resolve(COPIES)
-              .resolve(root.relativize(path) + "." + before.sha256().hex().substring(0, 8));
-      Files.createDirectories(Objects.requireNonNull(copy.getParent()));
-      PrivateFiles.write(copy, before.toArray());
-    }
-    Path next = Files.createTempFile(directory, ".adopt", "");
-    try {
-      Files.copy(
-          path, next, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-      Files.write(next, edit.after().toArray());
-      Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(next);
+    Files.createDirectories(directory);
+    PrivateFiles.write(marker, FORMAT + "\n");
+    for (Map.Entry<Path, Edit> each : edits.entrySet()) {
+      if (each.getValue().before().isPresent()) {
+        Bytes before = each.getValue().before().get();
+        Path copy =
+            directory.resolve(
+                root.relativize(each.getKey()) + "." + before.sha256().hex().substring(0, 8));
+        Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+        PrivateFiles.write(copy, before.toArray());
+      }
     }
   }
 }

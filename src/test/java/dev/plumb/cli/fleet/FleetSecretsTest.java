@@ -3,6 +3,7 @@ package dev.plumb.cli.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.plumb.Needs;
 import dev.plumb.process.Prompter;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +36,34 @@ class FleetSecretsTest {
     String secret = "planted-%02d-Qx7".formatted(planted.size());
     planted.add(secret);
     return secret;
+  }
+
+  @Test
+  void showsNoLinesOfAFileThatGitEncryptsOnAWorker() throws Exception {
+    Needs.programs("git");
+    TestFleet fleet = new TestFleet(folder);
+    try {
+      fleet.write(".gitattributes", "relay filter=git-crypt\n");
+      fleet.write("files/relay", "relay hush\n");
+      fleet.write("files/plain", "workers 8\n");
+      fleet.write(
+          "site.yml",
+          """
+          - hosts: all
+            tasks:
+              - copy: {src: "${item}", dest: "${base}/${inventory_hostname}-${item}"}
+                loop: [relay, plain]
+          """);
+      assertThat(new ProcessBuilder("git", "init", "-q", folder.toString()).start().waitFor())
+          .isZero();
+      fleet.startWorkerProcess(30);
+
+      assertThat(fleet.apply("--fleet", fleet.url, "-D").toString())
+          .contains("+workers 8")
+          .doesNotContain("hush");
+    } finally {
+      fleet.close();
+    }
   }
 
   @ParameterizedTest

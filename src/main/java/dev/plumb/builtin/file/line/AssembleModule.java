@@ -236,10 +236,7 @@ public final class AssembleModule
     StringBuilder all = new StringBuilder();
     fragments.forEach(
         (name, content) -> {
-          if (spec.regexp().filter(pattern -> !pattern.matches(name)).isPresent()
-              || (spec.ignoreHidden() && name.startsWith("."))
-              || (spec.src() instanceof FileSource.OnHost(RemotePath folder, boolean _)
-                  && folder.child(name).equals(spec.dest()))) {
+          if (isOmitted(spec, name)) {
             return;
           }
           // One character for each byte, so that any content passes.
@@ -257,6 +254,18 @@ public final class AssembleModule
     return Bytes.of(all.toString().getBytes(StandardCharsets.ISO_8859_1));
   }
 
+  private static boolean isOmitted(Spec spec, String name) {
+    return spec.regexp().filter(pattern -> !pattern.matches(name)).isPresent()
+        || (spec.ignoreHidden() && name.startsWith("."))
+        || onHost(spec, name).equals(Optional.of(spec.dest()));
+  }
+
+  private static Optional<RemotePath> onHost(Spec spec, String name) {
+    return spec.src() instanceof FileSource.OnHost source
+        ? Optional.of(source.path().child(name))
+        : Optional.empty();
+  }
+
   private static void endLine(StringBuilder text) {
     if (text.charAt(text.length() - 1) != '\n') {
       text.append('\n');
@@ -271,7 +280,13 @@ public final class AssembleModule
   }
 
   @Override
-  public Optional<Hints> hints(Spec spec) {
-    return Optional.of(new Hints("", spec.access().modeFor(Permissions.NEW_FILE, false)));
+  public Optional<Hints> hints(Spec spec, Found found) {
+    List<Fragment> fragments =
+        found.fragments().orElseGet(TreeMap::new).entrySet().stream()
+            .filter(each -> !isOmitted(spec, each.getKey()))
+            .map(each -> new Fragment(onHost(spec, each.getKey()), each.getValue()))
+            .toList();
+    return Optional.of(
+        new Hints("", spec.access().modeFor(Permissions.NEW_FILE, false), true, fragments));
   }
 }
