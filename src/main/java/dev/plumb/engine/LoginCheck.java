@@ -111,8 +111,7 @@ public final class LoginCheck {
                       "This run has moved the login on %s. For the next run, set in the inventory:%s"
                           .formatted(host.name(), variables)));
       case NewLogin.Result.Unknown(String why) ->
-          warn(
-              "Login not verified", "A new login on %s has failed. %s".formatted(host.name(), why));
+          context.events().warn(NewLogin.unverified(host.name(), why));
     }
     end(host, confirmation);
     return Optional.empty();

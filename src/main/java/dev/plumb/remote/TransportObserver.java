@@ -3,6 +3,7 @@ package dev.plumb.remote;
 import dev.plumb.value.Bytes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** Follows how a {@link RemoteHost} connects and how long its commands take. Thread-safe. */
 public interface TransportObserver {
@@ -11,6 +12,14 @@ public interface TransportObserver {
 
   /** Describes a step towards a shell on the host, such as a login with a key. */
   default void connecting(String step) {}
+
+  /**
+   * Reports that a login has reached sshd and has failed.
+   *
+   * @param usableKeys the keys that the control machine could use for it, in the form of {@link
+   *     RemoteHost#loginKey}
+   */
+  default void loginFailed(Set<String> usableKeys) {}
 
   /**
    * Reports the time of each step and question of a request, before its reply is returned. These

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The login at the end of a safe apply, under real packet filters. */
@@ -239,5 +240,62 @@ class NewLoginLabTest {
 
     assertThat(shown.lines().filter(line -> line.startsWith("changed") && line.contains("former")))
         .hasSize(6);
+  }
+
+  private LabHosts.Ran withAgent(String preparation, String tasks) throws IOException {
+    LabHosts.run(
+            new ProcessBuilder(
+                    "sh",
+                    "-ec",
+                    "for each in key ca; do ssh-keygen -qt ed25519 -N '' -f $each; done")
+                .directory(folder.toFile()))
+        .endedWith(0);
+    output(
+        HOST,
+        "echo '%s' >>~/.ssh/authorized_keys"
+            .formatted(
+                preparation.isEmpty()
+                    ? Files.readString(folder.resolve("key.pub"))
+                    : "cert-authority " + Files.readString(folder.resolve("ca.pub"))));
+    Files.write(
+        folder.resolve("hosts.yml"),
+        Files.readAllLines(LabHosts.inventory()).stream()
+            .filter(line -> !line.contains("private_key_file"))
+            .toList());
+    Files.writeString(
+        folder.resolve("site.yml"),
+        "- {hosts: node1, tasks: [{copy: {dest: /run/note, content: new}}, %s]}".formatted(tasks));
+    String apply =
+        "%s\nssh-add -q key; %s apply site.yml --safe -i hosts.yml"
+            .formatted(preparation, Path.of("plumb").toAbsolutePath());
+    return LabHosts.run(
+        new ProcessBuilder("ssh-agent", "sh", "-ec", apply).directory(folder.toFile()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "'' | ssh-add -D | /run/other",
+        "'' | ssh-add -D | /etc/ssh/sshd_config.d/other.conf",
+        "'' | ssh-add -c key | /run/other",
+        "ssh-keygen -qs ca -I test -n root -V -1m:+40s key.pub | sleep 40 | /run/other"
+      })
+  void onlyWarnsIfTheControlMachineCannotUseItsKeyAnyMore(
+      String preparation, String loss, String file) throws IOException {
+    String tasks =
+        "{copy: {dest: %s, content: '#'}}, {command: %s, delegate_to: localhost}"
+            .formatted(file, loss);
+
+    assertThat(withAgent(preparation, tasks).endedWith(0).out()).contains("Login not verified");
+
+    assertThat(output(HOST, "cat /run/note " + file)).isEqualTo("new#");
+  }
+
+  @Test
+  void undoesALockoutOfAKeyThatTheAgentStillHas() throws IOException {
+    withAgent("", "{file: {path: /root, mode: '0777'}}").endedWith(3);
+
+    assertThat(output(HOST, "stat -c %a /root")).isEqualTo("700");
   }
 }

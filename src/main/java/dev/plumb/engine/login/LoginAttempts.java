@@ -6,14 +6,17 @@ import dev.plumb.engine.session.HostSessions;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.ssh.LoginRejection;
 import dev.plumb.remote.ssh.SshDirective;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -88,6 +91,9 @@ final class LoginAttempts {
   private final HostSessions sessions;
   private final Map<PossibleLogin, String> failures = new LinkedHashMap<>();
 
+  /** For each login that sshd has turned down, the keys that the control machine could use. */
+  private final Map<PossibleLogin, Set<String>> usable = new HashMap<>();
+
   LoginAttempts(HostSessions sessions) {
     this.sessions = sessions;
   }
@@ -123,15 +129,47 @@ final class LoginAttempts {
   /** Returns the first login that works at the first attempt. */
   Optional<PossibleLogin> once(List<PossibleLogin> logins) {
     for (PossibleLogin login : logins.stream().distinct().toList()) {
-      if (!isRejected(login)) {
-        Optional<String> failure = sessions.tryLogin(login.target(), login.as());
-        if (failure.isEmpty()) {
-          return Optional.of(login);
-        }
-        failures.put(login, failure.get());
+      if (!isRejected(login) && works(login)) {
+        return Optional.of(login);
       }
     }
     return Optional.empty();
+  }
+
+  private boolean works(PossibleLogin login) {
+    TransportObserver observer =
+        new TransportObserver() {
+          @Override
+          public void loginFailed(Set<String> usableKeys) {
+            usable.put(login, usableKeys);
+          }
+        };
+    Optional<String> failure = sessions.tryLogin(login.target(), login.as(), observer);
+    failure.ifPresent(why -> failures.put(login, why));
+    return failure.isEmpty();
+  }
+
+  /**
+   * Returns why the failures show nothing about the host of a session, if the cause is on this
+   * side.
+   */
+  Optional<String> causeOnControlMachine(HostSession open) {
+    List<?> keyFiles = open.target().orElseThrow().login().keys();
+    // A login with other key files is not meant to have the session's key.
+    List<Set<String>> own =
+        usable.entrySet().stream()
+            .filter(each -> each.getKey().target().login().keys().equals(keyFiles))
+            .map(Map.Entry::getValue)
+            .toList();
+    return open.loginKey()
+        .filter(
+            key ->
+                !key.isEmpty()
+                    && !own.isEmpty()
+                    && own.stream().noneMatch(keys -> keys.contains(key)))
+        .map(
+            _ ->
+                "The control machine cannot use the key of the first login any more. It may have left the ssh-agent, or have expired. Make it available, and try a login.");
   }
 
   boolean areRejected(List<PossibleLogin> logins) {
@@ -144,8 +182,15 @@ final class LoginAttempts {
 
   /** Tries a login once; returns whether sshd accepts it, but it cannot become its user. */
   boolean lacksRoot(PossibleLogin login) {
-    sessions.tryLogin(login.target(), login.as()).ifPresent(why -> failures.put(login, why));
-    return hasFailedToBecome(login);
+    return !works(login) && hasFailedToBecome(login);
+  }
+
+  boolean haveFailed(Target at, String summary) {
+    return failures.entrySet().stream()
+        .anyMatch(
+            each ->
+                each.getKey().target().address().equals(at.address())
+                    && each.getValue().equals(summary));
   }
 
   boolean hasFailedToBecome(PossibleLogin login) {

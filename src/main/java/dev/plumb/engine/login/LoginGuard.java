@@ -18,6 +18,7 @@ import dev.plumb.remote.BecomeOptions;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
 import java.util.ArrayList;
@@ -220,7 +221,9 @@ public final class LoginGuard {
     // login.
     if ((firewall.get().beganWith(call) || !FirewallTrials.blocks(session, call))
         && !endsLogin(sessions, saved)
-        && sessions.tryLogin(saved.login().target(), saved.root()).isEmpty()) {
+        && sessions
+            .tryLogin(saved.login().target(), saved.root(), TransportObserver.NONE)
+            .isEmpty()) {
       endTrials(session);
       backup = backup.filter(_ -> changesFiles || isFirewallLost);
     }
@@ -372,6 +375,13 @@ public final class LoginGuard {
     SshdSettings sshd = sshd(saved, keyOwners);
     Optional<PossibleLogin> working =
         attempts.first(candidates(saved, declared, sshd), saved.session(), saved.root());
+    Optional<String> ownCause = attempts.causeOnControlMachine(saved.session());
+    // Rules on trial are confirmed only by a login, or the host takes them back.
+    if (working.isEmpty() && ownCause.isPresent() && firewall.isEmpty()) {
+      newLogin.settle(working);
+      warn.accept(NewLogin.unverified(declared.target().host(), ownCause.get()));
+      return Optional.empty();
+    }
     if (working.isPresent() || lacksOnlyNewPassword(saved, attempts)) {
       newLogin.settle(working);
     }

@@ -1,5 +1,7 @@
 package dev.plumb.engine.login;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.login.LoginAttempts.PossibleLogin;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -17,6 +19,7 @@ import dev.plumb.remote.UnreachableException;
 import dev.plumb.remote.ssh.LoginRejection;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,6 +176,13 @@ public final class NewLogin {
       pause = hasWaited ? pause * 3 : quiet + 1;
       hasWaited = true;
     }
+    Optional<String> ownCause = attempts.causeOnControlMachine(session);
+    if (ownCause.isPresent()) {
+      return new Result.Unknown(ownCause.get());
+    }
+    if (attempts.haveFailed(own, LoginRejection.UNKNOWN_NAME)) {
+      return new Result.Unknown("The control machine cannot resolve its name any more.");
+    }
     boolean hasPassword = session.loginKey().filter(String::isEmpty).isPresent();
     if (attempts.hasFailure(LoginRejection::isOfClient)
         || (hasPassword && attempts.hasFailure(LoginRejection::isOfCredentials))) {
@@ -182,6 +192,12 @@ public final class NewLogin {
     return open.isPresent()
         ? new Result.Lost(attempts.failures())
         : new Result.Unreachable(attempts.failures());
+  }
+
+  /** Returns the warning about a failure for which the host is not blamed. */
+  public static Diagnostic unverified(HostName host, String why) {
+    return Diagnostic.warning(
+        "Login not verified", Place.NONE, "A new login on %s has failed. %s".formatted(host, why));
   }
 
   /** Returns for how many seconds a limit of the host counts new connections; 0 without one. */

@@ -17,6 +17,7 @@ import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.util.List;
@@ -119,8 +120,9 @@ public final class HostSessions {
   }
 
   /** Logs in beside the open sessions, and returns the summary of the error if that fails. */
-  public Optional<String> tryLogin(Target target, RunAs as) {
+  public Optional<String> tryLogin(Target target, RunAs as, TransportObserver observer) {
     try (RemoteHost remote = connector.to(target)) {
+      remote.observe(observer);
       return switch (runner
           .reconnect(remote, new Request(as, List.of(Step.run("true")), List.of()))
           .steps()

@@ -8,6 +8,8 @@ public final class LoginRejection {
   public static final String NO_SHELL = "No shell on the host";
   public static final String NO_ESCALATION = "Privilege escalation failed";
 
+  public static final String UNKNOWN_NAME = "Unknown host name";
+
   private LoginRejection() {}
 
   /** Returns whether sshd has rejected the user, the keys or the password. */

@@ -37,6 +37,31 @@ final class CertifiedKey implements Identity {
     }
   }
 
+  /**
+   * Returns whether a public key is a certificate whose time is over. See PROTOCOL.certkeys of
+   * OpenSSH.
+   *
+   * @param now in seconds since 1970
+   */
+  static boolean hasExpired(byte[] publicKey, long now) throws IOException {
+    Buffer.PlainBuffer fields = new Buffer.PlainBuffer(publicKey);
+    String type = fields.readString();
+    if (!type.matches("(sk-)?(ssh-rsa|ssh-ed25519|ecdsa-.*)-cert-v01@openssh\\.com")) {
+      return false;
+    }
+    // The nonce, the parts of the key, and the application of a hardware key.
+    int strings = 1 + (type.contains("ed25519") ? 1 : 2) + (type.startsWith("sk-") ? 1 : 0);
+    for (int i = 0; i < strings; i++) {
+      fields.readBytes();
+    }
+    fields.readUInt64AsBigInteger(); // serial
+    fields.readUInt32(); // type
+    fields.readBytes(); // key ID
+    fields.readBytes(); // principals
+    fields.readUInt64AsBigInteger(); // valid after
+    return Long.compareUnsigned(fields.readUInt64AsBigInteger().longValue(), now) <= 0;
+  }
+
   @Override
   public String description() {
     return "certificate " + file;

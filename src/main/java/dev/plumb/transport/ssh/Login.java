@@ -50,6 +50,7 @@ final class Login {
   private final List<String> tried = new ArrayList<>();
   private final List<Identity> rsaKeys = new ArrayList<>();
   private final Function<String, Optional<Secret>> terminal;
+  private final List<PublicKeyLogin> offers = new ArrayList<>();
   private byte[] accepted = {};
   private boolean wasTyped;
   private Optional<String> unanswered = Optional.empty();
@@ -98,6 +99,26 @@ final class Login {
     return Base64.getEncoder().encodeToString(accepted);
   }
 
+  /** Returns in the same form all keys that have neither expired nor failed to sign. */
+  Set<String> usableKeys() {
+    Set<String> usable = new HashSet<>();
+    for (Iterator<Identity> keys = identities.inOrder(); keys.hasNext(); ) {
+      try {
+        byte[] key = keys.next().publicKey();
+        boolean works = !CertifiedKey.hasExpired(key, System.currentTimeMillis() / 1000);
+        for (PublicKeyLogin offer : offers) {
+          works &= !offer.lacksSignatureOf(key);
+        }
+        if (works) {
+          usable.add(Base64.getEncoder().encodeToString(key));
+        }
+      } catch (IOException _) {
+        // It is locked or damaged.
+      }
+    }
+    return usable;
+  }
+
   boolean wasTyped() {
     return wasTyped;
   }
@@ -112,8 +133,8 @@ final class Login {
           continue;
         }
         boolean hadPart = auth.hadPartialSuccess();
-        boolean isComplete =
-            attempt(key.description(), new PublicKeyLogin(key, rsaAlgorithm, early));
+        offers.add(new PublicKeyLogin(key, rsaAlgorithm, early));
+        boolean isComplete = attempt(key.description(), offers.getLast());
         if (isComplete || auth.hadPartialSuccess() != hadPart) {
           accepted = key.publicKey();
         }

@@ -2,6 +2,7 @@ package dev.plumb.transport.ssh;
 
 import dev.plumb.transport.ssh.internal.EarlyLogin;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Objects;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.Message;
@@ -26,6 +27,7 @@ final class PublicKeyLogin extends AbstractAuthMethod implements EarlyLogin.Earl
   private @Nullable SSHPacket first;
   private boolean isSigned;
   private boolean isRequested;
+  private volatile boolean lacksSignature;
 
   /**
    * @param rsaAlgorithm the signature algorithm, should it be an RSA key
@@ -115,9 +117,17 @@ final class PublicKeyLogin extends AbstractAuthMethod implements EarlyLogin.Earl
             .putBuffer(request)
             .getCompactData();
     try {
-      return request.putBytes(key.sign(algorithm(type(key.publicKey())), data));
+      lacksSignature = true;
+      byte[] signature = key.sign(algorithm(type(key.publicKey())), data);
+      lacksSignature = false;
+      return request.putBytes(signature);
     } catch (IOException e) {
       throw new UserAuthException(e);
     }
+  }
+
+  /** Returns whether a key was asked to sign, and has refused or has not answered yet. */
+  boolean lacksSignatureOf(byte[] publicKey) throws IOException {
+    return lacksSignature && Arrays.equals(key.publicKey(), publicKey);
   }
 }

@@ -71,7 +71,7 @@ final class SshConnectErrors {
     for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnknownHostException) {
         return Diagnostic.error(
-            "Unknown host name",
+            LoginRejection.UNKNOWN_NAME,
             "The name \"%s\" of %s does not resolve to an address. Check ansible_host, HostName in ~/.ssh/config, and the name service."
                 .formatted(settings.address(), settings.label()));
       }

@@ -23,6 +23,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import net.schmizz.sshj.Config;
@@ -32,6 +33,7 @@ import net.schmizz.sshj.common.SSHRuntimeException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.connection.channel.direct.Session;
+import net.schmizz.sshj.transport.TransportException;
 import org.jspecify.annotations.Nullable;
 
 /** An SSH connection to a host; each process is a channel. */
@@ -237,7 +239,13 @@ final class SshConnection implements HostConnection {
                   host.isBatchMode()
                       ? Optional.empty()
                       : guard.during(() -> keyFiles.ask(question)));
-      login.run();
+      try {
+        login.run();
+      } catch (TransportException | UnreachableException e) {
+        // No key gets past a jump host that rejects the login.
+        observer.loginFailed(first == null ? Set.of() : login.usableKeys());
+        throw e;
+      }
       loginKey = Optional.of(login.key());
       hasTypedLogin = login.wasTyped();
       // A jump host, which has no first process, only passes on encrypted data.
