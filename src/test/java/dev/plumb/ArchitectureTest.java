@@ -588,6 +588,8 @@ class ArchitectureTest {
               "reversal",
               "Prune, undo and the review of records, as runs of the engine",
               "shell",
+              "module.internal",
+              "module.outage",
               "engine..",
               "restore..",
               "project.inventory",

@@ -25,7 +25,6 @@ import dev.plumb.engine.task.EventPublisher;
 import dev.plumb.engine.task.FactsGatherer;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.InventoryUpdater;
-import dev.plumb.engine.task.Preludes;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskMode;
@@ -57,6 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -357,7 +357,7 @@ public final class Engine implements RunExecutor {
             undo,
             new Validations(check && options.probes().validates()),
             services,
-            new Preludes());
+            new ConcurrentHashMap<>());
     return new EngineRun(
         this,
         playbooks,

@@ -69,12 +69,7 @@ public final class TaskRunner {
     this.context = shared.tasks();
   }
 
-  Requests run(TaskInstance instance, List<HostRun> hosts) {
-    List<HostRun> on = context.preludes().run(instance, hosts, this::runTask);
-    return on.isEmpty() ? Requests.NONE : runTask(instance, on);
-  }
-
-  private Requests runTask(TaskInstance instance, List<HostRun> on) {
+  Requests run(TaskInstance instance, List<HostRun> on) {
     if (instance.task().has(ModuleTrait.CONTROLS_PLAY)) {
       return control(instance, on);
     }
@@ -162,6 +157,9 @@ public final class TaskRunner {
     HostRun first = (inside.isEmpty() ? on : inside).getFirst();
     List<HostTask> tasks = runEach(instance, List.of(first));
     tasks.forEach(task -> task.outcomes().shareFailure(inside));
+    if (first.isFailed() && tasks.getFirst().outcomes().hasFailure()) {
+      inside.forEach(host -> host.tests().failWith(first));
+    }
     inside.forEach(host -> host.unknowns().share(instance, first.unknowns()));
     // As in Ansible, hosts outside of the include get the variables too.
     List<HostVars> all = (inside.isEmpty() ? on : hosts).stream().map(HostRun::vars).toList();
@@ -246,7 +244,6 @@ public final class TaskRunner {
 
   boolean needsAllHosts(TaskInstance instance) {
     return instance.runsOnce()
-        || hosts.stream().anyMatch(host -> context.preludes().precede(instance, host))
         || instance.task().inherited().options().throttle().isPresent()
         || instance.task().has(ModuleTrait.CONTROLS_PLAY)
         || instance.task().has(ModuleTrait.CHANGES_INVENTORY)

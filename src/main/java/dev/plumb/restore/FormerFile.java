@@ -29,6 +29,7 @@ import java.util.Set;
  * @param written digests of the contents that the run has sent, in case it ended so
  * @param emptied the names in a directory that the undo removes first
  * @param showsText whether the plan has the lines of the file
+ * @param keptAt where the undo moves the run's version, if that may be an only copy
  */
 public record FormerFile(
     String path,
@@ -36,11 +37,23 @@ public record FormerFile(
     Optional<FileState> after,
     Set<String> written,
     Set<String> emptied,
-    boolean showsText)
+    boolean showsText,
+    Optional<String> keptAt)
     implements Restoration {
   private static final ShellScript STATE = ShellScript.of(FormerFile.class, "file-state.sh");
   private static final ShellScript RESTORE = ShellScript.of(FormerFile.class, "restore-file.sh");
   private static final int MAX_TEXT = 256 * 1024;
+
+  public FormerFile keepingAt(String place) {
+    return after.filter(before::hasContentOf).isPresent()
+        ? this
+        : new FormerFile(path, before, after, written, emptied, showsText, Optional.of(place));
+  }
+
+  /** Returns whether the run has put a file in place of something else. */
+  public boolean isReplaced() {
+    return before.mode() != 0 && after.orElse(before).isFile();
+  }
 
   @Override
   public String describe() {
@@ -183,34 +196,25 @@ public record FormerFile(
     return step(
         path,
         before.mode() == 0 ? "remove" : adjusts ? "adjust" : before.type(),
-        Map.of(
-            "FOUND",
-            now.isFile() ? now.content() : "",
-            "CLEAR",
-            now.flags(),
-            "CONTENT",
-            before.content(),
-            "COPY",
-            before.copy(),
-            "OWNER",
-            before.owner(),
-            "MODE",
-            "%04o".formatted(before.permissions().bits()),
-            "EXTENDED",
-            before.extended(),
-            "ACL",
-            before.acl(),
-            "LABEL",
-            before.label(),
-            "FLAGS",
-            before.flags()));
+        Map.ofEntries(
+            Map.entry("FOUND", now.isFile() ? now.content() : ""),
+            Map.entry("KEEP", keptAt.filter(_ -> replaces && now.isFile()).orElse("")),
+            Map.entry("CLEAR", now.flags()),
+            Map.entry("CONTENT", before.content()),
+            Map.entry("COPY", before.copy()),
+            Map.entry("OWNER", before.owner()),
+            Map.entry("MODE", "%04o".formatted(before.permissions().bits())),
+            Map.entry("EXTENDED", before.extended()),
+            Map.entry("ACL", before.acl()),
+            Map.entry("LABEL", before.label()),
+            Map.entry("FLAGS", before.flags())));
   }
 
   static Step step(String path, String action, Map<String, String> state) {
     return new Step.Run(
         RESTORE
             .command(path, action)
-            .withEnvironment(Map.of("CLEAR", "", "FLAGS", ""))
+            .withEnvironment(Map.of("CLEAR", "", "FLAGS", "", "KEEP", ""))
             .withEnvironment(state));
   }
 

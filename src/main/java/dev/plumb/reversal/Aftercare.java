@@ -10,6 +10,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.task.EventPublisher;
+import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.project.playbook.Play;
@@ -97,7 +98,7 @@ public final class Aftercare implements RunFollower {
     return follower;
   }
 
-  /** Lets the run remove what its tasks replace, if a prune follows it. */
+  /** Lets the run remove what collides with its successor, if a prune follows it. */
   public Aftercare replacing(Optional<Reversal.Prune> next) {
     prune = next;
     return this;
@@ -173,7 +174,11 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public boolean admit(List<PlayRun> plays) {
-    renames = prune.filter(_ -> !plays.isEmpty()).flatMap(each -> Renames.prepare(run, each));
+    renames =
+        prune
+            .filter(_ -> !plays.isEmpty())
+            .flatMap(each -> RenameSearch.of(run, each))
+            .map(found -> new Renames(run, found));
     renames.ifPresent(each -> protection.failures().undoAlso(each::lacksSuccessor));
     if (isSafeApply()
         && !plays.isEmpty()
@@ -182,6 +187,7 @@ public final class Aftercare implements RunFollower {
             plays.getFirst().target().play(),
             check -> {
               preflight = Optional.of(check);
+              protection.failures().regressions().compareWith(check);
               renames.ifPresent(each -> each.showTo(check));
             })) {
       return false;
@@ -192,7 +198,8 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public void afterValidators() {
-    renames.ifPresent(each -> each.takeBackUnfinished(protection.failures()::isUndone));
+    renames.ifPresent(
+        each -> each.end(run.shared().hosts().all(), protection.failures()::isUndone));
     project
         .filter(_ -> prune.isEmpty())
         .ifPresent(scope -> RenameAdvice.publish(run, preflight, scope));
@@ -204,7 +211,14 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public boolean afterBatch(List<PlayRun> done, List<PlayRun> later) {
-    return protection.afterBatch(done, later);
+    renames.ifPresent(each -> each.afterPlay(done.getLast()));
+    boolean halts = protection.afterBatch(done, later);
+    renames.ifPresent(
+        each ->
+            each.end(
+                done.getLast().hosts().stream().filter(HostRun::isFailed).toList(),
+                protection.failures()::isUndone));
+    return halts;
   }
 
   @Override
@@ -229,7 +243,7 @@ public final class Aftercare implements RunFollower {
     if (renames.filter(each -> each.needsLog(hosts)).isPresent()) {
       return Optional.of(UndoRecorder.End.FAILED);
     }
-    // Without these settings, only the removal of a replaced leftover has begun a log.
+    // Without these settings, only a rename has begun a log.
     RecordOptions options = run.options().records();
     boolean isUnwanted =
         options.keepUndo() == 0

@@ -11,6 +11,7 @@ import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.HostLogs;
+import dev.plumb.engine.undo.LastingChanges;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.engine.undo.UndoLog;
 import dev.plumb.engine.undo.UndoRecorder;
@@ -28,7 +29,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,7 @@ final class FailureUndo {
   private final TaskContext context;
   private final RecordOptions options;
   private final OutageCheck outages;
+  private final Regressions regressions;
 
   /** The failed hosts for which it has decided. */
   private final Set<HostName> judged = new HashSet<>();
@@ -58,6 +63,11 @@ final class FailureUndo {
     this.context = run.shared().tasks();
     this.options = run.options().records();
     this.outages = run.outages();
+    this.regressions = new Regressions(run);
+  }
+
+  Regressions regressions() {
+    return regressions;
   }
 
   /**
@@ -90,61 +100,88 @@ final class FailureUndo {
         .filter(host -> host.isFailed() && !isUndone(host));
   }
 
-  /** Returns the hosts to undo because something that worked before is broken. */
+  /** Returns the hosts to undo at once, because something that worked before is broken. */
   List<HostRun> harmful(Collection<HostRun> hosts) {
     return undoable(hosts)
-        .filter(
-            host -> !host.isUnreachable() && (outages.isHarmful(host) || lacksSuccessor.test(host)))
+        .filter(host -> UndoRule.decide(harm(host).keySet()) == UndoRule.BROKEN)
         .toList();
   }
 
   /**
-   * Returns the hosts to undo, and notes why the others keep their changes.
+   * The hosts to undo.
+   *
+   * @param onTrial those for which only the undo can show whether the run has broken their test
+   */
+  record Selection(List<HostRun> certain, List<HostRun> onTrial) {}
+
+  /**
+   * Decides by the {@link UndoRule}s, and notes why the other hosts keep their changes.
    *
    * @param byTask those that have failed before their last task was done
    */
-  List<HostRun> select(List<HostRun> failed, Set<HostRun> byTask) {
-    List<HostRun> selected = new ArrayList<>(harmful(failed));
+  Selection select(List<HostRun> failed, Set<HostRun> byTask) {
+    Selection selected = new Selection(new ArrayList<>(harmful(failed)), new ArrayList<>());
     List<HostRun> open =
         undoable(failed)
-            .filter(each -> judged.add(each.name()) && !selected.contains(each))
+            .filter(each -> judged.add(each.name()) && !selected.certain().contains(each))
             .toList();
-    Map<HostRun, String> reasons = new ConcurrentHashMap<>();
+    regressions.find(open.stream().filter(host -> context.undo().hasState(host.name())).toList());
+    Map<HostRun, Map<UndoRule, String>> facts = new ConcurrentHashMap<>();
     context
         .executor()
-        .runUntilBlocked(
-            open,
-            host ->
-                reasonToKeep(host, byTask.contains(host)).ifPresent(why -> reasons.put(host, why)));
+        .runUntilBlocked(open, host -> facts.put(host, facts(host, byTask.contains(host))));
     for (HostRun host : open) {
-      String reason = reasons.get(host);
-      if (reason != null) {
-        keep(host, reason);
+      Map<UndoRule, String> own = new HashMap<>(facts.getOrDefault(host, Map.of()));
+      UndoRule rule = UndoRule.decide(own.keySet());
+      own.remove(UndoRule.REGRESSION);
+      boolean isDoubtful =
+          regressions.of(host).filter(test -> test.isRepeatable() && !test.isCertain()).isPresent();
+      if (!rule.undoes()) {
+        keep(host, own.getOrDefault(rule, ""));
+      } else if (isDoubtful && !UndoRule.decide(own.keySet()).undoes()) {
+        selected.onTrial().add(host);
       } else {
-        selected.add(host);
+        selected.certain().add(host);
       }
     }
     return selected;
   }
 
-  /** Former files must not come to lie beside a change that stays, and what works must not go. */
-  private Optional<String> reasonToKeep(HostRun host, boolean isUnfinished) {
-    if (options.undoOnFailure()) {
-      return Optional.empty();
-    }
+  private Map<UndoRule, String> harm(HostRun host) {
     if (host.isUnreachable()) {
-      return Optional.of("plumb has lost its connection or its lock");
+      return Map.of(UndoRule.LOST, "plumb has lost its connection or its lock");
+    }
+    return outages.isHarmful(host) || lacksSuccessor.test(host)
+        ? Map.of(UndoRule.BROKEN, "")
+        : Map.of();
+  }
+
+  /** Returns the rows that hold for a host. Those that keep its changes have the reason. */
+  private Map<UndoRule, String> facts(HostRun host, boolean isUnfinished) {
+    HostName name = host.name();
+    LastingChanges lasting = context.undo().lasting();
+    Map<UndoRule, String> facts = new HashMap<>(harm(host));
+    if (options.undoOnFailure()) {
+      facts.put(UndoRule.REQUESTED, "");
     }
     if (!isUnfinished) {
-      return Optional.of("nothing that worked before is broken");
+      facts.put(UndoRule.FINISHED, "nothing that worked before is broken");
     }
-    return context
-        .undo()
-        .lasting()
-        .first(host.name())
-        .map(task -> "an undo cannot take back " + task)
-        .or(() -> outages.newService(host.name()).map(service -> "an undo would stop " + service))
-        .or(() -> gapInLogs(host));
+    lasting
+        .firstThatBindsFiles(name)
+        .ifPresent(task -> facts.put(UndoRule.BINDING_CHANGE, "an undo cannot take back " + task));
+    lasting
+        .first(name)
+        .ifPresent(task -> facts.put(UndoRule.LASTING_CHANGE, "an undo cannot take back " + task));
+    outages
+        .newService(name)
+        .ifPresent(service -> facts.put(UndoRule.NEW_SERVICE, "an undo would stop " + service));
+    // This is the last row, and it costs round trips.
+    if (facts.isEmpty()) {
+      gapInLogs(host).ifPresent(gap -> facts.put(UndoRule.GAP, gap));
+    }
+    regressions.of(host).ifPresent(_ -> facts.put(UndoRule.REGRESSION, ""));
+    return facts;
   }
 
   /** Only the host's logs show what was too large to save. */
@@ -207,6 +244,77 @@ final class FailureUndo {
    * @param last gives its connection to a host that none of them has
    */
   void undo(List<HostRun> hosts, Optional<SavedRun> earlier, List<PlayRun> plays, Play last) {
+    undo(
+        hosts,
+        earlier,
+        plays,
+        last,
+        (plan, work) -> context.undo().without(() -> plan.run(plays, "")));
+  }
+
+  /**
+   * Takes the run back, and makes its changes again where that does not help. Former files beside a
+   * migration would leave such a host worse than a plain apply.
+   */
+  void undoOnTrial(List<HostRun> hosts, List<PlayRun> plays, Play last) {
+    undo(
+        hosts,
+        Optional.empty(),
+        plays,
+        last,
+        (plan, work) ->
+            context
+                .undo()
+                .apart(
+                    trial -> {
+                      plan.run(plays, "");
+                      redoWhereUseless(trial, work, plays);
+                    }));
+    hosts.stream()
+        .filter(host -> !isUndone(host))
+        .forEach(host -> keep(host, "an undo did not make its test pass"));
+  }
+
+  private void redoWhereUseless(
+      SavedRun trial, List<Restorations.Work> undone, List<PlayRun> plays) {
+    Set<HostRun> useless =
+        new HashSet<>(
+            regressions.repeat(
+                undone.stream()
+                    .map(Restorations.Work::host)
+                    .filter(host -> !host.isFailed())
+                    .toList()));
+    List<Restorations.Work> work = new ArrayList<>();
+    for (Restorations.Work each :
+        context.interruption().isRequested() ? List.<Restorations.Work>of() : undone) {
+      // The former release may not even start.
+      if (useless.contains(each.host()) || each.host().isFailed()) {
+        // The end of the undo brings the first failure back.
+        Runnable _ = each.host().suspendFailure();
+        work.add(new Restorations.Work(each.host(), each.play()));
+      }
+    }
+    context.undo().flush(work.stream().map(each -> each.host().name()).toList());
+    UndoPlan redo = new UndoPlan(restorations, trial, work, true);
+    context
+        .undo()
+        .without(
+            () -> {
+              redo.run("redo", plays, "");
+              redo.reportRefusals();
+            });
+    work.stream()
+        .map(Restorations.Work::host)
+        .filter(host -> !host.isFailed() && !context.interruption().isRequested())
+        .forEach(host -> remaining.remove(host.name()));
+  }
+
+  private void undo(
+      List<HostRun> hosts,
+      Optional<SavedRun> earlier,
+      List<PlayRun> plays,
+      Play last,
+      BiConsumer<UndoPlan, List<Restorations.Work>> restore) {
     for (HostRun host : hosts) {
       judged.add(host.name());
       remaining.putIfAbsent(host.name(), new LinkedHashSet<>());
@@ -220,7 +328,7 @@ final class FailureUndo {
           changed.stream()
               .map(host -> new Restorations.Work(host, lastPlay(host, plays).orElse(last)))
               .toList();
-      context.gate().lifted(() -> undo(work, earlier, plays));
+      context.gate().lifted(() -> undo(work, earlier, plan -> restore.accept(plan, work)));
     }
   }
 
@@ -231,7 +339,8 @@ final class FailureUndo {
         .map(each -> each.target().play());
   }
 
-  private void undo(List<Restorations.Work> work, Optional<SavedRun> earlier, List<PlayRun> plays) {
+  private void undo(
+      List<Restorations.Work> work, Optional<SavedRun> earlier, Consumer<UndoPlan> restore) {
     SavedRun undone = earlier.orElseGet(context.undo()::run);
     List<HostRun> hosts = work.stream().map(Restorations.Work::host).toList();
     context
@@ -239,24 +348,20 @@ final class FailureUndo {
         .flush(EngineRun.names(hosts.stream().filter(host -> !host.isUnreachable()).toList()));
     List<Runnable> resume = hosts.stream().map(HostRun::suspendFailure).toList();
     hosts.forEach(host -> host.login().beginAgain());
-    context
-        .undo()
-        .without(
-            () -> {
-              UndoPlan plan = new UndoPlan(restorations, undone, work, earlier.isEmpty());
-              if (earlier.isEmpty()) {
-                plan.dropUnreachedHandlers();
-              }
-              plan.run(plays, "");
-              for (HostRun host : hosts) {
-                Set<String> rest =
-                    remaining.computeIfAbsent(host.name(), _ -> new LinkedHashSet<>());
-                rest.remove(UndoPlan.UNFINISHED);
-                rest.addAll(plan.remaining(host));
-              }
-              plan.reportRefusals();
-            });
-    for (HostRun host : hosts) {
+    UndoPlan plan = new UndoPlan(restorations, undone, work, earlier.isEmpty());
+    if (earlier.isEmpty()) {
+      plan.dropUnreachedHandlers();
+    }
+    restore.accept(plan);
+    Set<HostRun> forGood = hosts.stream().filter(this::isUndone).collect(Collectors.toSet());
+    plan.withdrawDroppedHandlers(forGood);
+    for (HostRun host : forGood) {
+      Set<String> rest = remaining.computeIfAbsent(host.name(), _ -> new LinkedHashSet<>());
+      rest.remove(UndoPlan.UNFINISHED);
+      rest.addAll(plan.remaining(host));
+    }
+    context.undo().without(plan::reportRefusals);
+    for (HostRun host : forGood) {
       lastUndone.put(host.name(), undone.id());
       if (host.isFailed() || context.interruption().isRequested()) {
         restored.remove(host.name());

@@ -103,7 +103,7 @@ final class InterruptedRuns {
               Diagnostic.warning(
                   "Run not finished",
                   Place.NONE,
-                  "Run %s has changed %s, and has not found out yet whether its services still work. If it no longer runs, apply %s again, or take it back:\n    plumb undo %s --partial"
+                  "Run %s has changed %s, and has not found out yet whether its services still work. If it no longer runs, apply %s again, or take it back on all its hosts:\n    plumb undo %s --partial"
                       .formatted(
                           each.run().id(),
                           each.host(),

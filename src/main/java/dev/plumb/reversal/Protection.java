@@ -117,6 +117,7 @@ final class Protection {
           .validations()
           .runDue(context, all.stream().filter(host -> !run.hasStopped(host.name())).toList());
       end(all, plays, plays.getLast().target().play());
+      failures.regressions().record(all.stream().filter(host -> !failures.isUndone(host)).toList());
       LateDeaths.name(run);
     }
   }
@@ -189,7 +190,9 @@ final class Protection {
     undo(failures.harmful(suspects), turn);
     suspects.addAll(askHealth(turn));
     List<HostRun> failed = suspects.stream().filter(HostRun::isFailed).toList();
-    undo(failures.select(failed, byTask), turn);
+    FailureUndo.Selection selected = failures.select(failed, byTask);
+    undo(selected.certain(), turn);
+    undoOnTrial(selected.onTrial(), turn);
     logIn(failed, turn);
     undo(failures.harmful(failed), turn);
     if (context.interruption().isRequested()) {
@@ -221,7 +224,19 @@ final class Protection {
       failures.undo(still, Optional.of(interrupted), turn.plays(), turn.play());
       afterUndo(still, turn);
     }
+    List<HostRun> _ = failures.regressions().repeat(hosts);
     hosts.forEach(host -> failures.summarize(host, earlier.of(host)));
+  }
+
+  private void undoOnTrial(List<HostRun> hosts, Turn turn) {
+    failures.undoOnTrial(hosts, turn.plays(), turn.play());
+    List<HostRun> undone = hosts.stream().filter(failures::isUndone).toList();
+    afterUndo(undone, turn);
+    undone.forEach(host -> failures.summarize(host, earlier.of(host)));
+    if (undone.size() < hosts.size()) {
+      // The services of the others were restarted twice.
+      Set<HostRun> _ = outages.compare(hosts, turn.isLast(), turn.isEnd(), turn.play());
+    }
   }
 
   private void afterUndo(List<HostRun> hosts, Turn turn) {

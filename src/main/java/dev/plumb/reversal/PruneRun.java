@@ -292,7 +292,7 @@ final class PruneRun {
       warn(
           "Prune unfinished",
           Place.NONE,
-          "Check %s. To bring back what was removed there:\n    plumb undo %s"
+          "Check %s. To bring back what the prune has removed on all hosts:\n    plumb undo %s"
               .formatted(HostName.join(List.copyOf(unverified)), context.undo().run().id()));
     }
   }

@@ -96,7 +96,7 @@ final class RenameAdvice {
                 Diagnostic.warning(
                     "Leftover may collide",
                     each.getKey().location().place().withoutText(),
-                    "This task no longer declares %s, but no prune has removed that. If it is the cause of the error, remove it before its successor is written:\n    plumb apply %s --prune"
+                    "This task no longer declares %s, but no prune has removed that. If it is the cause of the error, let an apply remove it:\n    plumb apply %s --prune"
                         .formatted(
                             Samples.of(List.copyOf(each.getValue())), project.arguments().get())))
         .toList();

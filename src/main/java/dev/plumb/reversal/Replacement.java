@@ -1,7 +1,6 @@
 package dev.plumb.reversal;
 
 import dev.plumb.engine.drift.TaskUse;
-import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.Dependencies;
 import dev.plumb.engine.leftover.KeepRule;
@@ -11,55 +10,25 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.module.Resource;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.Task;
-import dev.plumb.remote.Command;
-import dev.plumb.remote.UnreachableException;
 import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Restoration;
 import dev.plumb.restore.Thing;
-import dev.plumb.state.Probe;
-import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Leftovers that can go only together, and whose tasks now keep the same under another name: a file
  * with its links, or a unit with its states.
  *
  * @param successors the paths that these tasks keep now
- * @param isCertain false if the host has them already, so that they may be older than the leftovers
  */
-record Replacement(
-    List<HostDifferences.Declared> successors, boolean isCertain, List<Candidate> leftovers) {
-
-  private static final String LOOK =
-      """
-      # look for the successors
-      for each; do
-        case $each in
-          /*) [ -e "$each" ] || [ -L "$each" ] || echo "absent $each" ;;
-          *) state=$(systemctl show --property=ActiveState -- "$each") || exit; echo "${state#*=} $each" ;;
-        esac
-      done
-      """;
-
-  /**
-   * What a host has of the successors.
-   *
-   * @param spared the units that run, if there are enough to replace all leftovers. A loop may have
-   *     gained them beside a successor that has failed, so they stay in any case
-   */
-  record Presence(boolean hasFiles, boolean runs, List<String> spared) {
-    boolean isInPlace(boolean mustRun) {
-      return hasFiles && (runs || !mustRun);
-    }
-  }
+record Replacement(List<HostDifferences.Declared> successors, List<Candidate> leftovers) {
 
   /**
    * Returns whether a program may load a leftover beside its successor. Access is never taken away
@@ -91,53 +60,34 @@ record Replacement(
         instance.outerItems().map(Object::toString).toList());
   }
 
-  boolean precedes(TaskInstance task) {
+  /** Returns whether a task writes one of the successors. */
+  boolean isOf(TaskInstance task) {
     return successors.stream().anyMatch(each -> use(each.task()).equals(use(task)));
   }
 
-  /**
-   * Asks a host for the successors; empty if it does not answer.
-   *
-   * @param all the replacements on that host. Those of one loop share their successors
-   */
-  Optional<Presence> presence(HostRun host, List<Replacement> all) {
-    long lost =
-        all.stream()
-            .filter(each -> !Collections.disjoint(each.paths(), paths()))
-            .flatMap(Replacement::formerUnits)
-            .count();
-    try {
-      return !host.isUnreachable()
-              && host.session()
-                      .queryNow(
-                          RoundTrip.Cause.LATER_PROBES,
-                          leftovers.getFirst().owner().as(),
-                          probe(lost))
-                  instanceof Reading.Observed<Presence>(Presence found)
-          ? Optional.of(found)
-          : Optional.empty();
-    } catch (UnreachableException _) {
-      return Optional.empty();
-    }
+  /** Returns what the replacements of one task have in common, on all hosts. */
+  List<Object> task() {
+    return use(successors.getFirst().task());
   }
 
   /**
    * Returns whether an item of the undo takes back a successor that the run has written or started.
+   *
+   * @param spared units that have run beside the leftovers
    */
-  boolean takesBack(Restoration item, Presence found) {
-    return successors.stream()
-        .filter(
-            each ->
-                found.spared().stream()
-                    .map(Replacement::stem)
-                    .noneMatch(stem(RemotePath.of(each.path()).name())::equals))
-        .anyMatch(
-            each ->
-                item instanceof Restoration.OfThing(Thing unit, _)
-                    ? Dependencies.UNIT_STATES.contains(unit.kind())
-                        && hasUnit()
-                        && stem(unit.name()).equals(stem(RemotePath.of(each.path()).name()))
-                    : each.isNew() && item.describe().equals(each.path()));
+  boolean takesBack(Restoration item, Set<String> spared) {
+    Predicate<String> goes =
+        name -> spared.stream().map(Replacement::stem).noneMatch(stem(name)::equals);
+    return item instanceof Restoration.OfThing(Thing unit, _)
+        ? Dependencies.UNIT_STATES.contains(unit.kind())
+            && hasSuccessor(unit.name())
+            && goes.test(unit.name())
+        : successors.stream()
+            .anyMatch(
+                each ->
+                    each.isNew()
+                        && item.describe().equals(each.path())
+                        && goes.test(RemotePath.of(each.path()).name()));
   }
 
   boolean hasUnit() {
@@ -145,46 +95,40 @@ record Replacement(
         .anyMatch(each -> Dependencies.UNIT_STATES.contains(each.now().kind()));
   }
 
-  private List<String> paths() {
+  /** Returns whether a unit is one of the successors, or an instance of one. */
+  boolean hasSuccessor(String unit) {
+    return hasUnit()
+        && paths().stream().anyMatch(path -> stem(RemotePath.of(path).name()).equals(stem(unit)));
+  }
+
+  List<String> paths() {
     return successors.stream().map(HostDifferences.Declared::path).toList();
   }
 
-  private Probe<Presence> probe(long lost) {
-    List<String> paths = paths();
-    List<String> units =
-        formerUnits()
-            .flatMap(
-                old ->
-                    paths.stream()
-                        .map(path -> RemotePath.of(path).name())
-                        .filter(name -> name.endsWith(old.name().replaceFirst(".*\\.", "."))))
-            .distinct()
-            .toList();
-    return Probe.output(
-            Command.shell(
-                LOOK, Stream.concat(paths.stream(), units.stream()).toArray(String[]::new)))
-        .map(output -> read(output.lines().toList(), units, lost));
+  /** Returns the successors that are units, without templates. */
+  List<String> units() {
+    return paths().stream()
+        .map(path -> RemotePath.of(path).name())
+        .filter(name -> hasUnit() && !name.contains("@."))
+        .distinct()
+        .toList();
   }
 
-  private Stream<Thing> formerUnits() {
+  /** Returns the leftovers that run. */
+  List<String> formerUnits() {
     return leftovers.stream()
         .map(Candidate::now)
-        .filter(
-            old -> old.kind().equals(Resource.RUNNING_SERVICE) && old.address().contains("system"));
+        .filter(old -> old.kind().equals(Resource.RUNNING_SERVICE))
+        .map(Thing::name)
+        .toList();
   }
 
-  /** Among more units than a loop has lost, one that nothing has started may be meant to be so. */
-  private static Presence read(List<String> lines, List<String> units, long lost) {
-    List<String> running =
-        units.stream()
-            .filter(unit -> lines.contains("active " + unit) || lines.contains("reloading " + unit))
-            .toList();
-    long stopped = units.stream().filter(unit -> lines.contains("inactive " + unit)).count();
-    boolean suffice = running.size() >= Math.min(units.size(), lost);
-    return new Presence(
-        lines.stream().noneMatch(line -> line.startsWith("absent ")),
-        suffice && running.size() + stopped == units.size(),
-        suffice ? running : List.of());
+  /** Returns the paths of the leftovers, for people. */
+  List<String> formerPaths() {
+    return leftovers.stream()
+        .filter(each -> each.now().isPath())
+        .map(each -> each.entry().shownName())
+        .toList();
   }
 
   /**
@@ -238,18 +182,12 @@ record Replacement(
             each ->
                 found
                     .computeIfAbsent(
-                        group(each), name -> of(tasks.getOrDefault(name, List.of()), checked))
+                        group(each),
+                        name ->
+                            new Replacement(tasks.getOrDefault(name, List.of()), new ArrayList<>()))
                     .leftovers()
                     .add(each));
     return List.copyOf(found.values());
-  }
-
-  private static Replacement of(List<HostDifferences.Declared> successors, HostRun checked) {
-    return new Replacement(
-        successors,
-        checked.handlers().hasPendingHandler()
-            || successors.stream().anyMatch(HostDifferences.Declared::isNew),
-        new ArrayList<>());
   }
 
   private static String directory(String path) {

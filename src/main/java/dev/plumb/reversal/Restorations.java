@@ -16,7 +16,10 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.TaskOnHost;
+import dev.plumb.engine.task.TaskRun;
 import dev.plumb.engine.undo.RestoreCall;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleRegistry;
@@ -222,7 +225,6 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
   }
 
   private void announce(Work work) {
-    TaskContext context = shared.tasks();
     HostSession session = work.host().session();
     for (RunAs as : work.due().stream().map(Due::as).distinct().toList()) {
       Step write =
@@ -239,6 +241,15 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
         work.host().handlers().addOwnMarkers(written.out().lines().toList());
       }
     }
+    amendRecords(work);
+  }
+
+  /**
+   * Writes the lines for the records, and notes for an undo their former lines and the handlers.
+   */
+  void amendRecords(Work work) {
+    TaskContext context = shared.tasks();
+    HostSession session = work.host().session();
     work.recordLines()
         .forEach(
             (as, lines) -> {
@@ -278,8 +289,15 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
     }
   }
 
+  /** Runs the calls of one host in the middle of a play, on the thread that has the host. */
+  void runNow(String name, Work work, PlayRun play) {
+    TaskOnHost on =
+        new TaskOnHost(task(name, work.play(), List.of(work)), work.host(), shared.tasks());
+    new TaskRun(new HostTask(on, play.handlers(), shared.hosts()), shared.hosts()).run();
+  }
+
   /** Returns a task of a play whose items on each host are the calls of its work. */
-  TaskInstance task(String name, Play play, List<Work> all) {
+  private TaskInstance task(String name, Play play, List<Work> all) {
     RestoreModule module = new RestoreModule(modules);
     Task task =
         Task.plain(name, Value.nothing(), Place.NONE, new ModuleRegistry(List.of()), Set.of(), ".");

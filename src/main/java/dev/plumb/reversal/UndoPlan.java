@@ -27,6 +27,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
@@ -59,6 +61,9 @@ final class UndoPlan {
 
   /** Those that stay because of foreign content, which is no obstacle. */
   private final Map<HostName, List<String>> directories = new ConcurrentHashMap<>();
+
+  /** For each file whose newer version is to be kept, the path that this gets. */
+  private final Map<HostName, List<String>> kept = new ConcurrentHashMap<>();
 
   /** Removes the markers of dropped handlers, once their host is restored. */
   private final Queue<Map.Entry<HostRun, Runnable>> needless = new ConcurrentLinkedQueue<>();
@@ -171,6 +176,11 @@ final class UndoPlan {
               refused.add(own.get(i).describe());
             } else if (!(plans.get(i) instanceof Plan.InSync)) {
               each.recordLines().put(as, log.recordLines());
+              if (own.get(i) instanceof FormerFile file) {
+                file.keptAt()
+                    .ifPresent(
+                        path -> kept.computeIfAbsent(host, _ -> new ArrayList<>()).add(path));
+              }
             }
           }
         });
@@ -323,6 +333,10 @@ final class UndoPlan {
 
   /** Restores all that it can, after a warning about the rest. */
   void run(List<PlayRun> plays, String remedy) {
+    run(TASK, plays, remedy);
+  }
+
+  void run(String task, List<PlayRun> plays, String remedy) {
     Map<Set<String>, List<HostName>> hosts = new LinkedHashMap<>();
     work.forEach(
         each ->
@@ -339,8 +353,25 @@ final class UndoPlan {
                         IMPOSSIBLE,
                         Place.NONE,
                         "On " + HostName.join(names) + ", " + list(all) + remedy)));
-    restorations.run(TASK, work, plays);
+    new TreeMap<>(kept).forEach(this::nameKeptVersions);
+    restorations.run(task, work, plays);
+  }
+
+  private void nameKeptVersions(HostName host, List<String> paths) {
+    context
+        .events()
+        .warn(
+            Diagnostic.warning(
+                "Newer version kept",
+                Place.NONE,
+                "On %s, the undo replaces files that may have the only copy of a key or of data. It keeps their newer versions until you delete them:\n    %s"
+                    .formatted(host, String.join("\n    ", paths))));
+  }
+
+  /** Removes the markers of the dropped handlers, once a host is restored for good. */
+  void withdrawDroppedHandlers(Collection<HostRun> hosts) {
     needless.stream()
+        .filter(each -> hosts.contains(each.getKey()))
         .filter(each -> !each.getKey().isFailed())
         .forEach(each -> TaskRunner.catchingUnreachable(context, each.getKey(), each.getValue()));
   }
@@ -355,29 +386,21 @@ final class UndoPlan {
   }
 
   /**
-   * Leaves out the record's lines, and all but some things and further items. Returns whether it
-   * can restore each of the things.
+   * Leaves out the record's lines, and all but some things and further items. Returns those of the
+   * things that it does not restore.
    */
-  boolean keepOnly(List<Thing> things, Predicate<Restoration> further) {
+  List<Thing> keepOnly(List<Thing> things, Predicate<Restoration> further) {
     dropRestarts();
-    Set<String> names =
-        things.stream()
-            .map(each -> each.isPath() ? each.file() : each.describe())
-            .collect(Collectors.toSet());
-    work.forEach(
-        each -> {
-          each.calls()
-              .removeIf(
-                  call -> !names.contains(call.item().describe()) && !further.test(call.item()));
-          each.recordLines().clear();
-        });
-    return work.stream()
-        .allMatch(
-            each ->
-                each.calls().stream()
-                    .map(call -> call.item().describe())
-                    .toList()
-                    .containsAll(names));
+    Map<String, Thing> byName = new HashMap<>();
+    things.forEach(each -> byName.put(each.isPath() ? each.file() : each.describe(), each));
+    for (Restorations.Work each : work) {
+      each.calls()
+          .removeIf(
+              call -> !byName.containsKey(call.item().describe()) && !further.test(call.item()));
+      each.recordLines().clear();
+    }
+    work.forEach(each -> each.calls().forEach(call -> byName.remove(call.item().describe())));
+    return List.copyOf(byName.values());
   }
 
   private static String list(Set<String> all) {

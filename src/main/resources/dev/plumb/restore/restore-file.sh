@@ -1,6 +1,7 @@
 # title: restore
 # usage: PATH remove|file|link|directory|adjust
 # The environment has the former state, and in FOUND the digest that a file must still have.
+# With KEEP, that file gets this path first.
 # include remote/enter.sh
 # include remote/place.sh
 # include copy-access-list.sh
@@ -48,6 +49,14 @@ replace() {
   [ "$LABEL" ] && [ "$action" != link ] || set_label "./$entry_name"
 }
 
+# A hard link needs no space. It is only as private as a copy if the file has no other one.
+keep() (
+  umask 077
+  mkdir -p -- "${KEEP%/*}" || exit
+  { [ "$(stat -c %h -- "./$entry_name")" = 1 ] && ln -- "./$entry_name" "$KEEP" 2>/dev/null; } ||
+    { cp -L -- /proc/self/fd/3 "$KEEP.$$" 3<&3 && mv -f -- "$KEEP.$$" "$KEEP"; }
+)
+
 action=$2
 enter "$1"
 if [ "$FOUND" ]; then
@@ -56,6 +65,7 @@ if [ "$FOUND" ]; then
   [ "${digest%% *}" = "$FOUND" ] || no "$1 was changed by somebody else meanwhile, so it stays"
 fi
 [ -z "$CLEAR" ] || chattr "-$CLEAR" -- "./$entry_name" || exit
+[ -z "$KEEP" ] || keep || no "$1 may be an only copy and cannot be kept as $KEEP, so it stays. Free some space there."
 case $action in
   remove) if [ -d "./$entry_name" ] && [ ! -L "./$entry_name" ]; then rmdir -- "./$entry_name"; else rm -f -- "./$entry_name"; fi ;;
   adjust) (on permit) ;;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RenameTest extends TeamFixture {
 
   /** It fails for two files, as a server does for two sites of one name. */
-  private static final String RELOAD = "shell: 'ls ~d >>~loaded; test $(ls ~d | wc -l) -le 1'";
+  private static final String RELOAD = "shell: 'test $(ls ~d | wc -l) -le 1 && ls ~d >>~loaded'";
 
   /** Its validator passes in a check, where nothing has written ~began. */
   private static final String REJECTED =
@@ -47,7 +47,7 @@ class RenameTest extends TeamFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"", " --safe", " --no-lookahead"})
-  void removesTheFormerFileFirstAndUndoesBoth(String options) {
+  void removesTheFormerFileAfterACollisionAndUndoesBoth(String options) {
     apply("a", site("shop"));
     declare("b", site("store"));
 
@@ -205,7 +205,7 @@ class RenameTest extends TeamFixture {
   }
 
   @Test
-  void loadsTheFormerFileAgainIfTheFailureOfTheSuccessorIsIgnored() {
+  void keepsTheFormerFileIfTheFailureOfTheSuccessorIsIgnored() {
     sh("sed -i /keep_undo/d plumb.yml");
     apply(site("shop"));
     declare(BEGIN, REJECTED.replace("notify: reload", "ignore_errors: true"));
@@ -213,22 +213,57 @@ class RenameTest extends TeamFixture {
     assertThat(plumb(6, "apply site.yml --prune")).contains("Leftover restored");
 
     assertThat(entries()).containsExactly("shop");
-    assertThat(top.resolve("h/loaded")).hasContent("shop\nshop");
+    assertThat(top.resolve("h/loaded")).hasContent("shop");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --safe"})
+  void bringsTheFormerFileBackAfterAnyFailure(String options) {
+    apply(site("shop"));
+    declare(site("store"), "meta: flush_handlers", "command: touch ~migrated", "command: 'false'");
+
+    assertThat(plumb(3, "apply site.yml --prune" + options)).contains("Leftover restored");
+
+    assertThat(entries()).containsExactly("shop");
+    assertThat(top.resolve("h/loaded")).hasContent("shop\nstore\nshop");
   }
 
   @Test
-  void keepsAFinishedRenameBesideAChangeThatStays() {
-    apply(site("shop"));
-    declare(site("store"), "command: touch ~migrated", "command: 'false'");
+  void keepsTheFormerFileAsLongAsNothingCollides() {
+    String file = "{name: certificate, copy: {dest: ~%s.pem, content: x}, notify: reload}";
+    apply(file.formatted("old"));
+    declare(file.formatted("new"), "meta: flush_handlers", "command: cp ~old.pem ~seen");
 
-    assertThat(plumb(3, "apply site.yml --prune --safe"))
-        .doesNotContain("Replacement unfinished", "Leftover restored");
+    plumb(0, "apply site.yml --prune");
+
+    assertThat(files()).contains("new.pem", "seen").doesNotContain("old.pem");
+  }
+
+  @Test
+  void neitherRemovesNorRepeatsAnythingForAFailedCommand() {
+    apply(site("shop"));
+    declare(site("store"), "shell: 'echo run >>~runs; false'");
+
+    assertThat(plumb(3, "apply site.yml --prune")).doesNotContain("prune (item");
+
+    assertThat(entries()).contains("shop");
+    assertThat(top.resolve("h/runs")).hasContent("run");
+  }
+
+  @Test
+  void repeatsASyntaxTestThatRejectsBothFiles() {
+    String test = "{shell: 'test $(ls ~d | wc -l) = 1', changed_when: false}";
+    apply(site("shop"), test);
+    declare(site("store"), test);
+
+    plumb(0, "apply site.yml --prune --safe");
 
     assertThat(entries()).containsExactly("store");
+    assertThat(top.resolve("h/loaded")).hasContent("shop\nstore");
   }
 
   @Test
-  void waitsForTheUseOfARoleThatReplacesIt() {
+  void keepsTheFileOfARenamedUseOfARoleUntilTheEnd() {
     at.write(
         "roles/app/tasks/main.yml",
         onHost(
@@ -244,7 +279,7 @@ class RenameTest extends TeamFixture {
     at.write("site.yml", site.formatted("store"));
 
     assertThat(plumb(0, "apply site.yml --prune"))
-        .containsSubsequence("prune (item ~apps/shop)", "app");
+        .containsSubsequence("noted", "prune (item ~apps/shop)");
 
     assertThat(top.resolve("h/seen")).content().endsWith("blog shop\nblog shop\n");
   }

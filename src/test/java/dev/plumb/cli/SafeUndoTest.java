@@ -6,6 +6,8 @@ import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -266,5 +268,64 @@ class SafeUndoTest {
         .hasSizeBetween(1, 5)
         .allMatch(line -> line.length() < 220)
         .anyMatch(line -> line.endsWith("and 28 more"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        """
+        - {shell: "touch @built; echo built 8b2e6d0ac5f1", args: {creates: "@built"}, register: build}
+        - copy: {dest: "@settings", content: 8b2e6d0ac5f1}
+        """,
+        """
+        - copy: {src: "@result", dest: "@settings", remote_src: true}
+        - file: {path: "@old", state: absent}
+        """,
+        """
+        - copy: {src: "@result", dest: "@settings", remote_src: true}
+        - command: rm @result
+        """
+      })
+  void restoresAReplacedFileAndKeepsWhatMayBeAnOnlyCopy(String tasks) throws IOException {
+    writeTooManyFiles();
+    project.write("result", "8b2e6d0ac5f1");
+
+    assertThat(apply(tasks + FAILURE, "--undo-on-failure")).isEqualTo(3);
+
+    assertThat(project.file("settings")).as(project::output).hasContent("old");
+    // The output of a Project lacks its directory.
+    Matcher named = Pattern.compile(" (/\\S+/kept/\\S+)settings").matcher(project.output());
+    assertThat(named.find()).as(project::output).isTrue();
+    assertThat(apply(SETTINGS, "--keep-undo", "1")).isZero();
+    assertThat(Path.of(named.group(1) + project.path("settings"))).hasContent("8b2e6d0ac5f1");
+    assertThat(Files.getPosixFilePermissions(Path.of(named.group(1))))
+        .allMatch(permission -> permission.name().startsWith("OWNER"));
+  }
+
+  @Test
+  void keepsNoCopyOfWhatThePlaybookCanWriteAgain() {
+    writeTooManyFiles();
+
+    apply(SETTINGS + "- file: {path: \"@old\", state: absent}\n" + FAILURE, "--undo-on-failure");
+
+    assertThat(project.file("settings")).hasContent("old");
+    assertThat(project.output()).doesNotContain("/kept/");
+  }
+
+  @Test
+  void restoresALinkToAReleaseThatHasOnlyLostItsCache() throws IOException {
+    IntStream.rangeClosed(0, 1000).forEach(number -> project.write("v1/cache/" + number, "data"));
+    project.write("v1/program", "good");
+    project.write("v2/program", "bad");
+    Files.createSymbolicLink(project.file("current"), Path.of("v1"));
+    String tasks =
+        """
+        - file: {path: "@v1/cache", state: absent}
+        - file: {path: "@current", src: v2, state: link}
+        """;
+
+    assertThat(apply(tasks + FAILURE, "--undo-on-failure")).isEqualTo(3);
+
+    assertThat(project.file("current/program")).as(project::output).hasContent("good");
   }
 }

@@ -81,8 +81,8 @@ class PruneLabTest {
         "null",
         server("prune-store", program)
             .replace("  - {name: service", "  - command: 'false'\n  - {name: service"));
-    assertThat(plumb(3, "apply", "--prune")).contains("Leftover restored");
-    assertThat(on(state)).isEqualTo(before);
+    assertThat(plumb(3, "apply", "--prune")).doesNotContain("prune (item");
+    assertThat(on("rm /etc/systemd/system/prune-store.service; " + state)).isEqualTo(before);
     declare("null", server("prune-store", "sh -c 'sleep 2; exit 1'"));
     assertThat(plumb(6, "apply", "--prune")).contains("Leftover restored");
     assertThat(on("systemctl reset-failed; " + state)).isEqualTo(before);

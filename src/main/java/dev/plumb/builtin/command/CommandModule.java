@@ -6,6 +6,7 @@ import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.AsksServers;
 import dev.plumb.module.internal.AsksVersions;
 import dev.plumb.module.internal.MayWait;
 import dev.plumb.remote.Command;
@@ -55,7 +56,7 @@ public final class CommandModule
           Optional<String> executable,
       CommandOptions options,
       @Canonical.Added Language language)
-      implements MayWait {
+      implements MayWait, AsksServers {
 
     Spec {
       if (cmd.isPresent() != argv.isEmpty()) {
@@ -69,6 +70,11 @@ public final class CommandModule
 
     List<String> words() {
       return cmd.map(QuotedWords::split).orElse(argv);
+    }
+
+    @Override
+    public List<String> servers() {
+      return AsksServers.inUrls(String.join(" ", words()));
     }
 
     @Override

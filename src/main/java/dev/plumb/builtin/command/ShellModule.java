@@ -3,6 +3,7 @@ package dev.plumb.builtin.command;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.AsksServers;
 import dev.plumb.module.internal.AsksVersions;
 import dev.plumb.module.internal.MayWait;
 import dev.plumb.remote.Command;
@@ -10,6 +11,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs a line in a shell; with guards as in {@link CommandModule}. */
@@ -30,13 +32,18 @@ public final class ShellModule
               defaultValue = "/bin/sh")
           Program executable,
       CommandOptions options)
-      implements MayWait {
+      implements MayWait, AsksServers {
 
     Spec {
       if (cmd.isBlank()) {
         throw new IllegalArgumentException("must have a line to run");
       }
       CommandOptions.rejectInlineArguments(cmd);
+    }
+
+    @Override
+    public List<String> servers() {
+      return AsksServers.inUrls(cmd);
     }
 
     @Override

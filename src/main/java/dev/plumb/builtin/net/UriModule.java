@@ -21,6 +21,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ChangesNothing;
+import dev.plumb.module.internal.AsksServers;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -141,7 +142,12 @@ public final class UriModule
       @Canonical.Added Permissions access,
       @Canonical.Added FileLabels labels,
       @Canonical.Added Language language)
-      implements ChangesNothing.ByArguments, LabelledModule.Labelled {
+      implements ChangesNothing.ByArguments, LabelledModule.Labelled, AsksServers {
+
+    @Override
+    public List<String> servers() {
+      return unixSocket.isPresent() ? List.of() : AsksServers.inUrls(url);
+    }
 
     boolean negotiatesLogin() {
       return urlUsername.isPresent()

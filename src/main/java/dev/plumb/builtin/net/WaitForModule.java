@@ -9,6 +9,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ChangesNothing;
+import dev.plumb.module.internal.AsksServers;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -102,7 +103,8 @@ public final class WaitForModule
           @Arg(
               doc = "For drained: hosts whose IPv4 connections do not count.",
               example = "[192.0.2.5]")
-          List<String> excludeHosts) {
+          List<String> excludeHosts)
+      implements AsksServers {
 
     Spec {
       if (port.isPresent() && path.isPresent()) {
@@ -135,6 +137,11 @@ public final class WaitForModule
 
     private static boolean wantsPresent(Awaited state) {
       return state == Awaited.STARTED || state == Awaited.PRESENT;
+    }
+
+    @Override
+    public List<String> servers() {
+      return port.isPresent() ? List.of(host) : List.of();
     }
 
     boolean wantsPresent() {

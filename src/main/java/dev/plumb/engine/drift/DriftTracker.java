@@ -33,6 +33,7 @@ import dev.plumb.value.Redaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -156,7 +157,7 @@ public final class DriftTracker {
   }
 
   /** A task that only waits or reads has nothing to record. */
-  private static boolean mayManage(Footprint footprint) {
+  public static boolean mayManage(Footprint footprint) {
     return footprint.reach() != Footprint.Reach.NAMED_FILES
         || footprint.paths().stream().anyMatch(PathUse::changes)
         || footprint.resources().stream().anyMatch(ResourceUse::manages);
@@ -464,6 +465,44 @@ public final class DriftTracker {
           }
         });
     return found;
+  }
+
+  /** Returns by host the users in whose records this run has declared something. */
+  public Map<HostName, List<Owner>> owners() {
+    Map<HostName, List<Owner>> all = new HashMap<>();
+    records.forEach(
+        (owner, writer) ->
+            owner
+                .session()
+                .target()
+                .filter(_ -> writer.hasCalls())
+                .ifPresent(
+                    to -> all.computeIfAbsent(to.host(), _ -> new ArrayList<>()).add(owner)));
+    return all;
+  }
+
+  /** Returns the latest that some of a host's records had before this run. */
+  public PassedTests passedTests(HostName host, List<Owner> owners) {
+    return owners.stream()
+        .flatMap(
+            owner ->
+                writer(owner)
+                    .stored()
+                    .record()
+                    .latest(PassedTests.entry(checkout().owner(), host))
+                    .stream())
+        .max(Comparator.comparing(entry -> entry.by().run()))
+        .map(PassedTests::read)
+        .orElse(PassedTests.NONE);
+  }
+
+  public void record(Owner owner, HostName host, PassedTests tests) {
+    writer(owner).endWith(linesOf(host, tests));
+  }
+
+  /** Returns the line with which an undo records them again. */
+  public String linesOf(HostName host, PassedTests tests) {
+    return tests.stored(PassedTests.entry(checkout().owner(), host));
   }
 
   public Ownership ownership() {

@@ -40,6 +40,8 @@ final class RecordWriter {
   private @Nullable String ownBatch;
   private final Set<String> added = new HashSet<>();
   private boolean isOutdated;
+  private boolean hasCalls;
+  private String lastLine = "";
 
   /**
    * @param ledgers by machine and directory: the login user may be the one that tasks become
@@ -106,6 +108,18 @@ final class RecordWriter {
     return former.toString();
   }
 
+  /** Returns whether a task of this run has declared something in it. */
+  synchronized boolean hasCalls() {
+    return hasCalls;
+  }
+
+  /**
+   * Adds a line to the last write. Unlike a changed call, it does not make the others due again.
+   */
+  synchronized void endWith(String line) {
+    lastLine = line;
+  }
+
   synchronized void readAgain() {
     snapshot = new RecordReading(session.queryNow(Cause.LAST_APPLIED, as, RecordProbe.WHOLE));
   }
@@ -118,6 +132,7 @@ final class RecordWriter {
 
   /** Adds an entry to the next write. */
   synchronized void add(AppliedCall.State state, Declaration declaration) {
+    hasCalls = true;
     isOutdated =
         isOutdated
             || state != AppliedCall.State.KEPT
@@ -175,9 +190,12 @@ final class RecordWriter {
     List<Step> steps = new ArrayList<>();
     Map<String, String> things = ledger == null ? Map.of() : ledger.beginWrite();
     if ((isOutdated && !unwritten.isEmpty()) || !things.isEmpty()) {
-      steps.add(append(newBatch(), by.get(), things, ""));
+      steps.add(append(newBatch(), by.get(), things, lastLine));
       unwritten.clear();
+    } else if (!lastLine.isEmpty()) {
+      steps.add(append(RecordLog.run(newBatch(), by.get()) + lastLine));
     }
+    lastLine = "";
     steps.addAll(more);
     boolean isWritten = steps.isEmpty() || write(steps);
     if (ledger != null) {
@@ -204,8 +222,11 @@ final class RecordWriter {
     StringBuilder lines = new StringBuilder(RecordLog.run(id, by));
     unwritten.forEach(line -> lines.append(line.get()));
     things.forEach((key, entry) -> lines.append(RecordLog.thing(key, entry)));
-    return new Step.Run(
-        WRITE.command("append", RecordLog.older()).withInput(Bytes.utf8(lines + more)));
+    return append(lines + more);
+  }
+
+  private static Step append(String lines) {
+    return new Step.Run(WRITE.command("append", RecordLog.older()).withInput(Bytes.utf8(lines)));
   }
 
   private static String newBatch() {

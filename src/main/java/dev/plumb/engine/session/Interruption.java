@@ -18,6 +18,7 @@ public final class Interruption {
 
   private final CountDownLatch requested = new CountDownLatch(1);
   private volatile boolean isAborted;
+  private volatile boolean isDeferred;
   private final AtomicInteger requests = new AtomicInteger();
   private final Set<RemoteHost> inFlight = ConcurrentHashMap.newKeySet();
 
@@ -29,7 +30,9 @@ public final class Interruption {
           .start(
               () -> {
                 try {
-                  Thread.sleep(GRACE);
+                  do {
+                    Thread.sleep(GRACE);
+                  } while (isDeferred);
                   abort();
                 } catch (InterruptedException e) {
                   Thread.currentThread().interrupt();
@@ -41,7 +44,17 @@ public final class Interruption {
   }
 
   public boolean isRequested() {
-    return requested.getCount() == 0;
+    return requested.getCount() == 0 && !(isDeferred && requests.get() == 1);
+  }
+
+  /** Does work without which a host would stay broken. Only a second request stops it. */
+  public void deferring(Runnable work) {
+    isDeferred = true;
+    try {
+      work.run();
+    } finally {
+      isDeferred = false;
+    }
   }
 
   /** Returns whether the grace period is over. */

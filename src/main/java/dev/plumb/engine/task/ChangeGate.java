@@ -44,11 +44,11 @@ public record ChangeGate(
 
   /** Does work that takes changes back, which no plan has. No task may run meanwhile. */
   public void lifted(Runnable work) {
-    isLifted.set(true);
+    boolean wasLifted = isLifted.getAndSet(true);
     try {
       work.run();
     } finally {
-      isLifted.set(false);
+      isLifted.set(wasLifted);
     }
   }
 

@@ -107,6 +107,19 @@ public final class EventPublisher {
     }
   }
 
+  /** Returns a publisher whose events nobody gets. */
+  EventPublisher silent() {
+    return new EventPublisher(
+        _ -> {},
+        clock,
+        redaction,
+        hiddenArguments,
+        false,
+        PlanGuard.NONE,
+        CallObserver.NONE,
+        applied);
+  }
+
   /** Publishes only the problems of some work. */
   public void quietly(Runnable work) {
     isQuiet = true;

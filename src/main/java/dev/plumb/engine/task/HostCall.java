@@ -62,6 +62,9 @@ record HostCall<S extends Record, T>(
     List<Diagnostic> warnings = task.context().preparer().inputs().takeWarnings();
     if (reading instanceof Reading.Observed<T>(T state)) {
       task.outcomes().probed(innermost(module, state));
+      if (task.context().validations().precedesApply()) {
+        task.host().tests().probed(this, state);
+      }
       DriftTracker applied = task.context().applied();
       if (applied.findsLeftovers()) {
         task.host()

@@ -45,6 +45,8 @@ public final class HostRun implements HandlerHost {
   private final LoginGuard login = new LoginGuard();
   private final Coverage coverage = new Coverage();
   private final HostDifferences differences = new HostDifferences();
+  private final HostTests tests = new HostTests();
+
   private Set<Resource> withdrawn = Set.of();
   private final StatusCounts counts = new StatusCounts();
   private final Runnable onPendingChange;
@@ -383,6 +385,10 @@ public final class HostRun implements HandlerHost {
     return differences;
   }
 
+  public HostTests tests() {
+    return tests;
+  }
+
   public Coverage coverage() {
     return coverage;
   }
@@ -392,6 +398,13 @@ public final class HostRun implements HandlerHost {
     BlockState failed = blockState;
     blockState = new BlockState(selected);
     return () -> blockState = failed;
+  }
+
+  /** Does the same for a host that counts as unreachable. */
+  public Runnable suspendLoss() {
+    boolean wasLost = isUnreachable;
+    isUnreachable = false;
+    return () -> isUnreachable |= wasLost;
   }
 
   /** Sets the services that an undo or a prune has stopped. */

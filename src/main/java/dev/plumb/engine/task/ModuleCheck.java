@@ -243,6 +243,12 @@ final class ModuleCheck<S extends Record, T> {
     boolean checksHealth = task.checksHealth(call);
     Optional<Outcome> outdated = checksHealth ? Optional.empty() : outdatedQuery();
     if (outdated.isPresent()) {
+      if (validations.precedesApply()
+          && call.query() != Query.NONE
+          && !call.query().waitsForTurn()) {
+        // It predicts nothing, but shows whether a test passes before the run.
+        Reading<T> _ = onHost.probe();
+      }
       return validations.answer(onHost).flatMap(this::ofAnswer).orElse(outdated.get());
     }
     Reading<T> reading = onHost.probe();

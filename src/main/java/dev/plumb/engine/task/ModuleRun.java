@@ -608,7 +608,7 @@ final class ModuleRun<S extends Record, T> {
       return context.gate().rejection(host.name(), call).isEmpty()
           && !context.services().dead().holdsBack(host.name(), call)
           && !context.validations().needsOwnTurn(host, call)
-          && !context.preludes().precede(call.instance(), host);
+          && !context.interceptors().containsKey(host.name());
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.value.HostName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The services of a run that its tasks use. */
@@ -32,7 +33,7 @@ public record TaskContext(
     UndoRecorder undo,
     Validations validations,
     ServiceWatch services,
-    Preludes preludes) {
+    Map<HostName, CallInterceptor> interceptors) {
 
   /**
    * Sends the steps of a task with all their bookkeeping.
@@ -52,5 +53,25 @@ public record TaskContext(
         batch,
         handlers,
         frame -> undo.send(host, first, found, handlers, batch, frame, events::warn));
+  }
+
+  /** Returns the same services for a task that no report has. */
+  TaskContext silent() {
+    return new TaskContext(
+        mode,
+        preparer,
+        expressions,
+        inputs,
+        facts,
+        sessions,
+        executor,
+        interruption,
+        events.silent(),
+        gate,
+        applied,
+        undo,
+        validations,
+        services,
+        Map.of());
   }
 }

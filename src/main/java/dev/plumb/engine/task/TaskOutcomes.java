@@ -177,12 +177,16 @@ public final class TaskOutcomes {
     }
   }
 
+  /** Registers the result, and returns the outcome, or a failure if that is not possible. */
+  Outcome register(Outcome outcome) {
+    return on.instance().register(on.host().vars()).isEmpty()
+        ? outcome
+        : new Registration(on).taskEnded(outcome, registered(outcome), items);
+  }
+
   private void publish(Outcome outcome) {
     noteLastingChange(outcome);
-    Outcome end =
-        on.instance().register(on.host().vars()).isEmpty()
-            ? outcome
-            : new Registration(on).taskEnded(outcome, registered(outcome), items);
+    Outcome end = register(outcome);
     if (on.context().mode().check()) {
       on.host()
           .unknowns()

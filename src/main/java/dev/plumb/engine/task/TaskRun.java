@@ -46,9 +46,10 @@ public final class TaskRun {
   /** Runs the task, publishes its events, and registers its result. */
   public void run() {
     task.end(Outcome.catching(this::outcome));
+    task.host().tests().taskEnded(task);
   }
 
-  private Outcome outcome() {
+  Outcome outcome() {
     PreparedTask prepared = task.prepare();
     List<PreparedTask.Item> items = prepared.items();
     int version = context.preparer().inputs().version();
@@ -73,6 +74,9 @@ public final class TaskRun {
       Outcome found = item(i, item, items.subList(i + 1, items.size()));
       Outcome outcome = reading.reported(inApply.isPresent() ? checkMode.reported(found) : found);
       task.outcomes().itemEnded(prepared, item, outcome);
+      if (!task.checks()) {
+        task.host().tests().itemEnded(task, prepared, item, outcome);
+      }
       if (endsLoop(outcome)
           || (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
               && task.breaksLoop(call, outcome))) {
@@ -117,8 +121,15 @@ public final class TaskRun {
               .gate()
               .leftOut(call, task)
               .or(() -> heldBack(call))
-              .orElseGet(() -> unlessPostponed(call, runWithRetries(call, rest)));
+              .orElseGet(() -> unlessPostponed(call, intercepted(call, rest)));
     };
+  }
+
+  private Outcome intercepted(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
+    CallInterceptor interceptor = context.interceptors().get(task.host().name());
+    return interceptor == null
+        ? runWithRetries(call, rest)
+        : interceptor.around(call, () -> runWithRetries(call, rest));
   }
 
   private Optional<Outcome> heldBack(ModuleCall<?, ?> call) {

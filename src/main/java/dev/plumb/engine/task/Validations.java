@@ -84,6 +84,11 @@ public final class Validations {
     return due.isPresent() && due.get().hasAvertedOutage(host);
   }
 
+  /** Returns whether this is the check before a safe apply. */
+  boolean precedesApply() {
+    return apply.isPresent();
+  }
+
   /** Notes a command that reports no change: it may only test files or control a service. */
   void addUnchanging(HostTask task, HostSession session, Command command) {
     if (isEnabled) {

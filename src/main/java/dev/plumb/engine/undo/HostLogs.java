@@ -78,7 +78,10 @@ public final class HostLogs {
                     lines.get(i)));
           }
         } catch (IllegalArgumentException _) {
-          addProblem(as, lines.get(i) + " is damaged, or of a newer plumb.");
+          addProblem(
+              as,
+              lines.get(i)
+                  + " is damaged, or of a newer plumb. If a newer one has run on this host, upgrade plumb.");
         }
       }
     }

@@ -3,8 +3,11 @@ package dev.plumb.engine.undo;
 import dev.plumb.change.Change;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.ClusterModule;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
+import dev.plumb.module.Resource;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Step;
@@ -35,10 +38,11 @@ public final class LastingChanges {
   /**
    * @param hasGuard whether it does not run again; with only a condition, it may
    */
-  private record Call(String description, boolean isCommand, boolean hasGuard) {}
+  private record Call(
+      String description, boolean isCommand, boolean hasGuard, boolean bindsFiles) {}
 
   private final Map<Sent, Call> sent = new ConcurrentHashMap<>();
-  private final Map<HostName, Queue<String>> byHost = new ConcurrentHashMap<>();
+  private final Map<HostName, Queue<Call>> byHost = new ConcurrentHashMap<>();
   private final Map<Output, Boolean> outputs = new ConcurrentHashMap<>();
 
   /** What a command has printed, or a word of it that may be a secret. */
@@ -56,7 +60,25 @@ public final class LastingChanges {
         new Call(
             description,
             task.has(ModuleTrait.TAKES_COMMAND_LINE) || call.module() instanceof OpaqueModule,
-            call.hasQuestions()));
+            call.hasQuestions(),
+            bindsFiles(call)));
+  }
+
+  /** A module of Ansible may change anything, and the state of a cluster is a database too. */
+  private static boolean bindsFiles(ModuleCall<?, ?> call) {
+    Footprint footprint = call.footprint();
+    return !call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
+        && (call.module() instanceof OpaqueModule
+            || (call.module() instanceof ClusterModule
+                && !call.module().name().matches("docker_(image|swarm_service)|rolling_service"))
+            || call.module().name().matches("(postgresql|mysql)_.*")
+            || footprint.reach() == Footprint.Reach.INSTALLS_PACKAGES
+            || footprint.resources().stream()
+                .anyMatch(
+                    use ->
+                        use.manages()
+                            && List.of(Resource.PACKAGE, Resource.USER, Resource.GROUP)
+                                .contains(use.resource().kind())));
   }
 
   /**
@@ -71,7 +93,7 @@ public final class LastingChanges {
     if (call == null || (call.isCommand() ? changed.isEmpty() : Housekeeping.isAll(changes))) {
       return;
     }
-    byHost.computeIfAbsent(host, _ -> new ConcurrentLinkedQueue<>()).add(call.description());
+    byHost.computeIfAbsent(host, _ -> new ConcurrentLinkedQueue<>()).add(call);
     if ((call.hasGuard() || !task.task().inherited().when().isEmpty())
         && task.task().register().isPresent()) {
       changed.stream()
@@ -115,6 +137,18 @@ public final class LastingChanges {
 
   /** Returns the first task of a host whose change stays. */
   public Optional<String> first(HostName host) {
-    return Optional.ofNullable(byHost.get(host)).map(Queue::peek);
+    return Optional.ofNullable(byHost.get(host)).map(Queue::peek).map(Call::description);
+  }
+
+  /**
+   * Returns the first that has changed a package, an account or a database. Former files may not
+   * fit these.
+   */
+  public Optional<String> firstThatBindsFiles(HostName host) {
+    return Stream.ofNullable(byHost.get(host))
+        .flatMap(Queue::stream)
+        .filter(Call::bindsFiles)
+        .map(Call::description)
+        .findFirst();
   }
 }

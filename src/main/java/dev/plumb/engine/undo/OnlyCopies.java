@@ -4,6 +4,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.restore.FileState;
 import dev.plumb.restore.FormerFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * If a run has changed a path without a copy, what it has copied or packed on the host may be all
- * that is left of that path. No undo takes such files away.
+ * that is left of that path. No undo destroys such files.
  */
 final class OnlyCopies {
 
@@ -52,7 +54,7 @@ final class OnlyCopies {
   }
 
   /**
-   * Moves these files, and the links that would lead nowhere, to what stays of a host's logs.
+   * Lets a host's logs keep these files, and the links that would lead nowhere.
    *
    * @param gone asks the host which of some paths have lost their content
    */
@@ -60,14 +62,19 @@ final class OnlyCopies {
     if (logs.values().stream().anyMatch(log -> !log.stays().isEmpty())) {
       OnlyCopies copies = new OnlyCopies(logs.values());
       if (!copies.unsaved.isEmpty()) {
-        copies.files.forEach(copies::judge);
+        copies.files.stream()
+            .filter(OnlyCopies::hasContentOfHost)
+            .forEach(
+                file ->
+                    copies.keep(file.path(), "which may have the only copy of what was not saved"));
+        logs.forEach((as, log) -> copies.judgeLinks(log, paths -> gone.apply(as, paths)));
       }
       logs.forEach((as, log) -> copies.judgeSources(log, paths -> gone.apply(as, paths)));
-      logs.values().forEach(copies::moveToStays);
+      logs.values().forEach(log -> log.keep(copies::describe));
     }
   }
 
-  /** No log has what a command has removed. A replaced file returns, as after a build. */
+  /** No log has what a command has removed. */
   private void judgeSources(UndoLog log, UnaryOperator<List<String>> gone) {
     Set<String> sources = new TreeSet<>(log.copies().keySet());
     files.forEach(file -> sources.remove(file.path()));
@@ -79,7 +86,7 @@ final class OnlyCopies {
       log.copies().getOrDefault(source, Set.of()).forEach(copy -> orphans.put(copy, source));
     }
     for (FormerFile file : files) {
-      if (file.before().mode() == 0 && hasContentOfHost(file)) {
+      if (hasContentOfHost(file)) {
         withParents(file.path())
             .flatMap(path -> Stream.ofNullable(orphans.get(path)))
             .findFirst()
@@ -88,14 +95,26 @@ final class OnlyCopies {
     }
   }
 
-  private void judge(FormerFile file) {
-    if (hasContentOfHost(file)) {
-      keep(file.path(), "which may have the only copy of what was not saved");
-    } else if (target(file, file.before()).filter(this::isUnsaved).isPresent()) {
-      keep(file.path(), "whose former target was not saved");
-      file.after()
-          .flatMap(after -> target(file, after))
-          .ifPresent(path -> keep(path, "to which " + file.path() + " leads"));
+  /** A former target that is still there may only have lost a cache, or got another owner. */
+  private void judgeLinks(UndoLog log, UnaryOperator<List<String>> gone) {
+    Map<String, List<FormerFile>> byTarget = new TreeMap<>();
+    for (UndoLog.Item item : log.items()) {
+      if (item.restoration() instanceof FormerFile link) {
+        target(link, link.before())
+            .filter(this::isUnsaved)
+            .ifPresent(path -> byTarget.computeIfAbsent(path, _ -> new ArrayList<>()).add(link));
+      }
+    }
+    if (byTarget.isEmpty()) {
+      return;
+    }
+    for (String former : gone.apply(List.copyOf(byTarget.keySet()))) {
+      for (FormerFile link : byTarget.getOrDefault(former, List.of())) {
+        keep(link.path(), "whose former target was not saved");
+        link.after()
+            .flatMap(after -> target(link, after))
+            .ifPresent(path -> keep(path, "to which " + link.path() + " leads"));
+      }
     }
   }
 
@@ -105,17 +124,11 @@ final class OnlyCopies {
         withParents(path).filter(created::contains).reduce(path, (_, higher) -> higher), why);
   }
 
-  private void moveToStays(UndoLog log) {
-    log.items()
-        .removeIf(
-            item -> {
-              Optional<String> top =
-                  item.restoration() instanceof FormerFile file
-                      ? withParents(file.path()).filter(kept::containsKey).findFirst()
-                      : Optional.empty();
-              top.ifPresent(path -> log.stays().add(path + ", " + kept.get(path)));
-              return top.isPresent();
-            });
+  private Optional<String> describe(FormerFile file) {
+    return withParents(file.path())
+        .filter(kept::containsKey)
+        .findFirst()
+        .map(path -> path + ", " + kept.get(path));
   }
 
   /** What the control machine has sent can be sent again. */

@@ -148,7 +148,8 @@ final class PathHistory {
                         Optional.of(entry.after()).filter(_ -> !entry.isOpen()),
                         written,
                         Set.of(),
-                        diff && !secret.contains(name)),
+                        diff && !secret.contains(name),
+                        Optional.empty()),
                     secret.contains(name)));
           }
         });

@@ -12,9 +12,11 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * What a run has saved as one user on one host: format 1 of the file "log".
@@ -36,6 +38,7 @@ import java.util.TreeSet;
  * @param recordLines what an undo adds to the host's record
  */
 public record UndoLog(
+    String directory,
     List<Item> items,
     Set<String> stays,
     List<String> unsaved,
@@ -93,6 +96,27 @@ public record UndoLog(
         + ", which a command or somebody else changed during the run";
   }
 
+  /**
+   * Keeps what may be an only copy. That is a guess, which must not leave a service down: so a
+   * replaced file still returns, and the run's version moves to a place that no later run trims.
+   *
+   * @param describe returns what stays, for each such file
+   */
+  void keep(Function<FormerFile, Optional<String>> describe) {
+    String place = directory.replaceFirst("/undo/(?=[^/]*$)", "/kept/");
+    List<Item> all = List.copyOf(items);
+    items.clear();
+    for (Item item : all) {
+      if (!(item.restoration() instanceof FormerFile file) || describe.apply(file).isEmpty()) {
+        items.add(item);
+      } else if (file.isReplaced()) {
+        items.add(new Item(item.position(), file.keepingAt(place + file.path()), item.secret()));
+      } else {
+        describe.apply(file).ifPresent(stays::add);
+      }
+    }
+  }
+
   static UndoLog read(String text, String directory, boolean diff) {
     Reader reader = new Reader(directory);
     for (String line : text.split("\n")) {
@@ -106,17 +130,7 @@ public record UndoLog(
   }
 
   private static final class Reader {
-    final UndoLog log =
-        new UndoLog(
-            new ArrayList<>(),
-            new LinkedHashSet<>(),
-            List.of(),
-            new TreeMap<>(),
-            new HashMap<>(),
-            new HashSet<>(),
-            "",
-            new HashSet<>(),
-            new LinkedHashSet<>());
+    final UndoLog log;
     final PathHistory paths;
     final Map<String, Map.Entry<Position, Thing>> before = new HashMap<>();
     final Map<String, Thing> after = new HashMap<>();
@@ -128,6 +142,18 @@ public record UndoLog(
     int index;
 
     Reader(String directory) {
+      log =
+          new UndoLog(
+              directory,
+              new ArrayList<>(),
+              new LinkedHashSet<>(),
+              List.of(),
+              new TreeMap<>(),
+              new HashMap<>(),
+              new HashSet<>(),
+              "",
+              new HashSet<>(),
+              new LinkedHashSet<>());
       paths = new PathHistory(directory);
     }
 
@@ -185,19 +211,13 @@ public record UndoLog(
       }
     }
 
-    /** Leaves the files alone whose content cannot be made again. */
     void keepIrreplaceable() {
       boolean othersStay = !log.stays.isEmpty();
-      for (Item item : List.copyOf(log.items)) {
-        if (item.restoration() instanceof FormerFile file) {
-          String kind = irreplaceable.getOrDefault(file.path(), "");
-          if (kind.equals(ONLY_COPY)
-              || (kind.equals(NEW_KEY) && othersStay && file.before().mode() == 0)) {
-            log.items.remove(item);
-            log.stays.add(file.path() + ", whose content cannot be made again");
-          }
-        }
-      }
+      log.keep(
+          file ->
+              Optional.ofNullable(irreplaceable.get(file.path()))
+                  .filter(kind -> kind.equals(ONLY_COPY) || (kind.equals(NEW_KEY) && othersStay))
+                  .map(_ -> file.path() + ", whose content cannot be made again"));
     }
 
     UndoLog end(boolean diff) {
@@ -215,6 +235,7 @@ public record UndoLog(
       paths.collect(written, diff, log.items, log.stays);
       keepIrreplaceable();
       return new UndoLog(
+          log.directory,
           log.items,
           log.stays,
           paths.unsaved(),

@@ -4,6 +4,8 @@ import dev.plumb.module.Resource;
 import dev.plumb.remote.RunAs;
 import dev.plumb.restore.FileState;
 import dev.plumb.restore.FormerFile;
+import dev.plumb.restore.Restoration;
+import dev.plumb.restore.Thing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -49,11 +51,20 @@ public final class UndoOrder {
                 .thenComparingInt(UndoLog.Position::index)
                 .reversed()));
     List<RestoreCall> lastFirst = all.stream().map(Map.Entry::getValue).toList();
+    Set<String> removed = new HashSet<>();
+    for (RestoreCall call : lastFirst) {
+      if (call.item() instanceof FormerFile file
+          && file.after().filter(after -> after.mode() == 0).isPresent()) {
+        removed.add(file.path().substring(file.path().lastIndexOf('/') + 1));
+      }
+    }
     UndoOrder order =
         new UndoOrder(
             // Containers return after their files, and after those that they need.
             Stream.concat(
-                    lastFirst.stream().filter(call -> !call.makesContainers()),
+                    lastFirst.stream()
+                        .filter(call -> !call.makesContainers())
+                        .sorted(Comparator.comparing(call -> revives(call, removed))),
                     lastFirst.reversed().stream().filter(RestoreCall::makesContainers))
                 .sorted(Comparator.comparing(call -> call.repeated().isPresent()))
                 .toList());
@@ -63,6 +74,16 @@ public final class UndoOrder {
     return order.ordered.stream()
         .filter(call -> call.repeated().filter(stopped::contains).isEmpty())
         .toList();
+  }
+
+  /**
+   * A removed unit may need the port or the alias of a successor that the run has started before.
+   */
+  private static boolean revives(RestoreCall call, Set<String> removedFiles) {
+    return call.item() instanceof Restoration.OfThing(_, Thing unit)
+        && !unit.isAbsent()
+        && List.of(Resource.RUNNING_SERVICE, Resource.ENABLED_SERVICE).contains(unit.kind())
+        && removedFiles.contains(unit.name().replaceFirst("@.+\\.", "@."));
   }
 
   private FormerFile file(int index) {
@@ -106,7 +127,8 @@ public final class UndoOrder {
                 file.after(),
                 file.written(),
                 emptied,
-                file.showsText()),
+                file.showsText(),
+                file.keptAt()),
             call.secret()));
   }
 }

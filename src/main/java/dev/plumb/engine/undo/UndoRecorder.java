@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -177,6 +178,11 @@ public final class UndoRecorder {
     return run.orElseThrow().get();
   }
 
+  /** Returns whether a run of some kind is recorded now. */
+  public boolean isOf(String kind) {
+    return recorded().filter(each -> each.kind().equals(kind)).isPresent();
+  }
+
   public boolean isRecording() {
     return run.isPresent();
   }
@@ -204,6 +210,42 @@ public final class UndoRecorder {
     } finally {
       run = recorded;
     }
+  }
+
+  /**
+   * Does such work with logs of its own, which last only as long as the work.
+   *
+   * @param work gets the run by which it can take its changes back
+   */
+  public void apart(Consumer<SavedRun> work) {
+    SavedRun outer = run();
+    LastApplied by = outer.by();
+    SavedRun own =
+        new SavedRun(
+            new LastApplied(
+                by.run() + "-undo", by.time(), by.user(), by.project(), by.playbook(), by.commit()),
+            outer.owner(),
+            SavedRun.UNDO,
+            outer.id(),
+            outer.variables());
+    Map<DriftTracker.Owner, Log> outerLogs = Map.copyOf(logs);
+    Map<HostName, Set<Log>> outerHosts = Map.copyOf(byHost);
+    use(own, Map.of(), Map.of());
+    try {
+      work.accept(own);
+      end(_ -> Optional.of(End.DISCARDED)).forEach(applied::save);
+    } finally {
+      use(outer, outerLogs, outerHosts);
+    }
+  }
+
+  private void use(
+      SavedRun other, Map<DriftTracker.Owner, Log> ofOwners, Map<HostName, Set<Log>> ofHosts) {
+    start(() -> other);
+    logs.clear();
+    logs.putAll(ofOwners);
+    byHost.clear();
+    byHost.putAll(ofHosts);
   }
 
   /**

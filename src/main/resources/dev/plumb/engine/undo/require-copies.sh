@@ -5,5 +5,5 @@
 # shellcheck disable=SC3017,SC3067 # Each shell that runs save-before.sh has these tests.
 [ ! -h "$d/undo" ] && [ -O "$d/undo" ] && [ ! -k "$d/undo/$1" ] &&
   awk '/^! / { lacks = 1 } /^E$/ { lacked = lacks; lacks = 0; end = NR } END { exit !end || lacked || end != NR }' "$d/undo/$1/log" 2>/dev/null && exit 0
-echo "No copy could be saved in $d/undo, so it stays. Free some space there, or name it with --also." >&2
+echo "No copy could be saved in $d/undo, so it stays. Free some space there, or name it with --also in a prune." >&2
 exit 1

@@ -1,0 +1,185 @@
+package dev.plumb.reversal;
+
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
+import dev.plumb.module.outage.ServiceOrder;
+import dev.plumb.module.outage.ServiceStatus;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.Step;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Looks at the successors of a {@link Replacement} on their host, and starts or stops units there.
+ */
+record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context) {
+
+  private static final ShellScript SCRIPT = ShellScript.of(SuccessorWatch.class, "successors.sh");
+  private static final Duration INTERVAL = Duration.ofMillis(300);
+
+  /** The properties of a unit, each as {@code Name=value}. */
+  private record UnitProperties(List<String> all) {
+    boolean hasFailed() {
+      return all.contains("ActiveState=failed")
+          || (all.contains("ActiveState=activating") && !all.contains("Result=success"));
+    }
+
+    boolean isJob() {
+      return all.contains("Type=oneshot");
+    }
+
+    List<String> restarts() {
+      return all.stream().filter(each -> each.startsWith("NRestarts=")).toList();
+    }
+  }
+
+  /**
+   * What a host has shown.
+   *
+   * @param ended the units that have ended without a known error, as some do if they run already
+   */
+  record Sight(boolean hasFiles, Set<String> running, Set<String> failed, Set<String> ended) {}
+
+  /** Returns the units that a call has started, restarted or reloaded, or has failed to. */
+  static Set<String> startedBy(ModuleCall<?, ?> call, Outcome outcome) {
+    if (call.delegate().isPresent() || (outcome.changes().isEmpty() && !outcome.failed())) {
+      return Set.of();
+    }
+    Stream<String> declared =
+        call.footprint().resources().stream()
+            .filter(use -> use.manages() && use.access() != ResourceUse.Access.REMOVES)
+            .map(ResourceUse::resource)
+            .filter(
+                unit ->
+                    unit.kind().equals(Resource.RUNNING_SERVICE)
+                        || (outcome.failed() && unit.kind().equals(Resource.ENABLED_SERVICE)))
+            .map(Resource::name);
+    Stream<String> commanded =
+        commandLines(call, outcome)
+            .flatMap(words -> ServiceOrder.of(words, true).stream())
+            .filter(order -> order.starts() && order.kind() == ServiceStatus.Kind.UNIT)
+            .flatMap(order -> order.words().stream())
+            .filter(word -> word.matches("\\w[\\w:.-]*(@[\\w:-][\\w:.-]*)?"));
+    return Stream.concat(declared, commanded)
+        .map(
+            name ->
+                name.matches(".*\\.(service|socket|timer|path|target|(auto)?mount)")
+                    ? name
+                    : name + ".service")
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the words of the playbook's own command, if the call is one. */
+  static Stream<List<String>> commandLines(ModuleCall<?, ?> call, Outcome outcome) {
+    return call.steps(outcome.changes()).stream()
+        .filter(_ -> call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE))
+        .flatMap(
+            step ->
+                step instanceof Step.Run(Command command)
+                    ? Stream.of(command.words())
+                    : Stream.empty());
+  }
+
+  /** Watches some units until one fails, or the time is over. Empty if the host does not answer. */
+  Optional<Sight> watch(Set<String> units, Duration time) {
+    long deadline = System.nanoTime() + time.toNanos();
+    Probe<String> look =
+        Probe.output(
+            command("look", Stream.concat(replacement.paths().stream(), units.stream()))
+                .unshared());
+    Map<String, UnitProperties> first = new HashMap<>();
+    try {
+      while (host.session().queryNow(RoundTrip.Cause.LATER_PROBES, user(), look)
+          instanceof Reading.Observed<String>(String output)) {
+        boolean isOver = System.nanoTime() >= deadline || context.interruption().isRequested();
+        Sight sight = read(output.lines().toList(), first);
+        if (isOver || units.isEmpty() || !sight.failed().isEmpty()) {
+          return Optional.of(sight);
+        }
+        context.events().publishBusy(host.name(), "watching what replaces a leftover");
+        context.executor().pause(INTERVAL);
+      }
+    } catch (UnreachableException _) {
+      // The next task reports it.
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether some paths exist. */
+  boolean has(List<String> paths) {
+    return host.session()
+        .queryNow(
+            RoundTrip.Cause.LATER_PROBES,
+            user(),
+            Probe.output(command("look", paths.stream()).unshared()))
+        .equals(Reading.of(""));
+  }
+
+  private Sight read(List<String> lines, Map<String, UnitProperties> first) {
+    Sight sight =
+        new Sight(!lines.contains("absent"), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    for (String line : lines) {
+      UnitProperties unit = new UnitProperties(List.of(line.split(" ")));
+      String name = unit.all().getFirst();
+      if (unit.isJob() && !unit.all().contains("ActiveState=active")) {
+        // Its task reports a failure, and it must not run twice for nothing.
+        continue;
+      }
+      if (unit.hasFailed()) {
+        sight.failed().add(name);
+      } else if (!first.computeIfAbsent(name, _ -> unit).restarts().equals(unit.restarts())
+          || (unit.all().contains("ActiveState=inactive") && replacement.hasSuccessor(name))) {
+        sight.ended().add(name);
+      } else if (unit.all().contains("ActiveState=active")) {
+        sight.running().add(name);
+      }
+    }
+    return sight;
+  }
+
+  /**
+   * @param action reset-failed, start or stop. Only a look shows whether it has worked
+   */
+  void control(String action, Collection<String> units) {
+    if (!units.isEmpty()) {
+      List<Exec> _ =
+          host.session()
+              .executeBookkeeping(
+                  RoundTrip.Cause.SERVICES,
+                  user(),
+                  List.of(new Step.Run(command(action, units.stream()))));
+      context.sessions().noteWait();
+    }
+  }
+
+  private RunAs user() {
+    return replacement.leftovers().getFirst().owner().as();
+  }
+
+  private Command command(String action, Stream<String> names) {
+    boolean isOfUser = replacement.paths().getFirst().contains("/systemd/user/");
+    return SCRIPT.command(
+        Stream.concat(Stream.of(isOfUser ? "--user" : "--system", action), names)
+            .toArray(String[]::new));
+  }
+}
