@@ -85,7 +85,7 @@ record Collisions(EarlyRemoval removal, List<Rename> renames, Duration settle)
   /** A failed handler would run again in the next run too. Another command may not bear that. */
   private static boolean isRepeatable(ModuleCall<?, ?> call, Outcome outcome) {
     return call.instance().isHandler()
-        || TestRun.onlyReads(call, outcome)
+        || TestRun.onlyReads(call)
         || (call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
             ? SuccessorWatch.commandLines(call, outcome)
                 .flatMap(words -> SimpleCommand.in(words).stream())

@@ -53,7 +53,7 @@ public final class HostTests {
       return;
     }
     if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-      if (TestRun.onlyReads(call, outcome)) {
+      if (TestRun.onlyReads(call)) {
         run(of, prepared).add(call, outcome);
       }
     } else if (item instanceof PreparedTask.Item.Skipped
@@ -150,7 +150,7 @@ public final class HostTests {
   /** Notes what the check before a safe apply has found on the host as it is. */
   <S extends Record, T> void probed(HostCall<S, T> on, T state) {
     ModuleCall<S, T> call = on.call();
-    if (!call.hasQuestions() || !TestRun.onlyReads(call, Outcome.ok(Map.of()))) {
+    if (!call.hasQuestions() || !TestRun.onlyReads(call)) {
       return;
     }
     Optional<Status> status =

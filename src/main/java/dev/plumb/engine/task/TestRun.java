@@ -10,7 +10,8 @@ import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
-import dev.plumb.restore.RestoreModule;
+import dev.plumb.module.internal.ChangesNothing;
+import dev.plumb.project.playbook.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,18 +39,17 @@ public final class TestRun {
     this.inputs = prepared.dependence().taskVars();
   }
 
-  /** Returns whether a call that has ended so has only read or waited. */
-  public static <S extends Record, T> boolean onlyReads(ModuleCall<S, T> call, Outcome outcome) {
-    if (call.hasReadOnlyModule() || call.query() != Query.NONE) {
-      return true;
-    }
-    if (call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
-      return call.instance().task().neverChanges()
-          || (call.module() instanceof TaskModule<S, T> module && module.onlyReads(call.spec()));
-    }
-    return (outcome.changes().isEmpty() || call.instance().task().neverChanges())
-        && !(call.module() instanceof RestoreModule)
-        && !DriftTracker.mayManage(call.footprint());
+  /** Returns whether a call only reads or waits, by its module or by the playbook's word. */
+  public static <S extends Record, T> boolean onlyReads(ModuleCall<S, T> call) {
+    Task task = call.instance().task();
+    return call.hasReadOnlyModule()
+        || call.query() != Query.NONE
+        || call.module() instanceof ChangesNothing
+        || (call.spec() instanceof ChangesNothing.ByArguments spec && spec.changesNothing())
+        || (task.neverChanges()
+            && (task.has(ModuleTrait.TAKES_COMMAND_LINE)
+                || !DriftTracker.mayManage(call.footprint())))
+        || (call.module() instanceof TaskModule<S, T> module && module.onlyReads(call.spec()));
   }
 
   /** Returns a digest of what a call asks. The spec of an assertion has its answer. */
