@@ -88,7 +88,7 @@ class SmokeTestUndoTest extends TeamFixture {
         "{uri: {url: 'URL/live'}, delegate_to: localhost}",
         "{wait_for: {path: ~live, search_regex: good, timeout: 1}}",
         "{command: cat ~live, register: r, changed_when: false}, {assert: {that: r.stdout == 'good'}}",
-        "{command: cat ~live, register: r, changed_when: false}, {set_fact: {s: '${r.stdout}'}}, {fail: {}, when: s != 'good'}",
+        "{command: cat ~live, register: r, changed_when: false}, {set_fact: {s: '${r.stdout}'}}, {ansible.builtin.fail: {}, when: s != 'good'}",
         "{shell: 'cat ~live; : >~asked', register: r}, {assert: {that: r.stdout == 'good'}}",
         "{block: [" + GREP + "], rescue: [{debug: {msg: log}}, {fail: {}}]}"
       })

@@ -15,17 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @OnTheLab
 class SmokeTestLabTest {
 
-  private static final String SITE =
-      """
-      - name: unit
-        copy:
-          dest: /run/systemd/system/smoke.service
-          content: "[Service]\\nExecStart=systemd-socket-activate --accept --listen=${port} true\\n"
-      - %s
-      - {name: restart, systemd: {name: smoke, state: restarted, daemon_reload: true}}
-      - %s
-      """;
-
   @TempDir Path folder;
 
   @AfterEach
@@ -45,7 +34,17 @@ class SmokeTestLabTest {
         "command: touch /run/built | {command: bash -c ':>/dev/tcp/NODE1/8483', changed_when: false} | 8482"
       })
   void leavesTheReleaseRunningThatTheTableAsksFor(String change, String test, int port) {
-    String tasks = SITE.formatted(change, test.replace("NODE1", LabHosts.address("node1")));
+    String tasks =
+        """
+      - name: unit
+        copy:
+          dest: /run/systemd/system/smoke.service
+          content: "[Service]\\nExecStart=systemd-socket-activate --accept --listen=${port} true\\n"
+      - %s
+      - {name: restart, systemd: {name: smoke, state: restarted, daemon_reload: true}}
+      - %s
+      """
+            .formatted(change, test.replace("NODE1", LabHosts.address("node1")));
     LabHosts.output(
         "node1", "systemd-run -G -u third systemd-socket-activate --accept --listen=8483 true");
     LabHosts.apply(folder, "node2", tasks, "-e", "port=8481").endedWith(0);

@@ -3,6 +3,7 @@ package dev.plumb.builtin.control;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.AlwaysFails;
 import dev.plumb.module.internal.MayEndPlay;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Value;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Fails; with {@code when}, states the conditions under which a playbook must not continue. */
-public final class FailModule implements ControlModule<FailModule.Spec>, MayEndPlay {
+public final class FailModule implements AlwaysFails, ControlModule<FailModule.Spec>, MayEndPlay {
 
   record Spec(
       @Arg(

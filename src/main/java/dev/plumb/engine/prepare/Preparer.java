@@ -18,6 +18,7 @@ import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.AlwaysFails;
 import dev.plumb.module.internal.AsksVersions;
 import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.project.playbook.Loop;
@@ -278,19 +279,25 @@ public final class Preparer {
 
   /** Returns whether a task's module changes nothing. */
   public boolean isReadOnly(TaskInstance instance) {
-    return modules
-        .find(instance.task().module())
-        .filter(entry -> entry.module() instanceof ReadOnlyModule)
-        .isPresent();
+    return hasModule(instance, ReadOnlyModule.class);
   }
 
   /** As {@link #isReadOnly}, and also for a module that waits for something or tests it. */
   public boolean changesNothing(TaskInstance instance) {
-    return isReadOnly(instance)
-        || modules
-            .find(instance.task().module())
-            .filter(entry -> entry.module() instanceof ChangesNothing)
-            .isPresent();
+    return isReadOnly(instance) || hasModule(instance, ChangesNothing.class);
+  }
+
+  /** Returns whether a task fails unless it is skipped. Such a task must not load a plugin. */
+  public boolean alwaysFails(TaskInstance instance) {
+    return modules.names().contains(instance.task().module())
+        && hasModule(instance, AlwaysFails.class);
+  }
+
+  private boolean hasModule(TaskInstance instance, Class<?> kind) {
+    return modules
+        .find(instance.task().module())
+        .filter(entry -> kind.isInstance(entry.module()))
+        .isPresent();
   }
 
   /** Returns whether the probe of a task's module is harmless even if the task does not run. */

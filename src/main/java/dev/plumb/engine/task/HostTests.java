@@ -57,7 +57,7 @@ public final class HostTests {
         run(of, prepared).add(call, outcome);
       }
     } else if (item instanceof PreparedTask.Item.Skipped
-        && ("." + written.module()).endsWith(".fail")) {
+        && of.context().preparer().alwaysFails(of.instance())) {
       run(of, prepared).addSkipped(item);
     }
   }
