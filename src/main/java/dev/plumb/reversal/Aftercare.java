@@ -178,7 +178,7 @@ public final class Aftercare implements RunFollower {
         prune
             .filter(_ -> !plays.isEmpty())
             .flatMap(each -> RenameSearch.of(run, each))
-            .map(found -> new Renames(run, found));
+            .map(found -> new Renames(run, found, protection.failures()));
     renames.ifPresent(each -> protection.failures().undoAlso(each::lacksSuccessor));
     if (isSafeApply()
         && !plays.isEmpty()
@@ -198,8 +198,7 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public void afterValidators() {
-    renames.ifPresent(
-        each -> each.end(run.shared().hosts().all(), protection.failures()::isUndone));
+    renames.ifPresent(each -> each.end(run.shared().hosts().all()));
     project
         .filter(_ -> prune.isEmpty())
         .ifPresent(scope -> RenameAdvice.publish(run, preflight, scope));
@@ -214,10 +213,7 @@ public final class Aftercare implements RunFollower {
     renames.ifPresent(each -> each.afterPlay(done.getLast()));
     boolean halts = protection.afterBatch(done, later);
     renames.ifPresent(
-        each ->
-            each.end(
-                done.getLast().hosts().stream().filter(HostRun::isFailed).toList(),
-                protection.failures()::isUndone));
+        each -> each.end(done.getLast().hosts().stream().filter(HostRun::isFailed).toList()));
     return halts;
   }
 

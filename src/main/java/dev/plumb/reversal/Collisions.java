@@ -158,16 +158,9 @@ record Collisions(EarlyRemoval removal, List<Rename> renames, Duration settle)
             .sorted(Comparator.comparing(each -> !each.replacement.hasUnit()))
             .toList();
     if (!watched.isEmpty()) {
-      Set<String> dead = new TreeSet<>();
-      watched
-          .getFirst()
-          .watch
-          .watch(started, settle)
-          .ifPresent(
-              sight -> {
-                dead.addAll(sight.failed());
-                dead.addAll(sight.ended());
-              });
+      List<String> former =
+          watched.stream().flatMap(each -> each.replacement.formerUnits().stream()).toList();
+      Set<String> dead = watched.getFirst().watch.rivals(started, former, settle);
       startAlone(watched.stream().filter(each -> isStarted(each, dead)).toList(), dead, task);
     }
   }

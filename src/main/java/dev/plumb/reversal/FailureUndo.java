@@ -52,6 +52,7 @@ final class FailureUndo {
   /** Those whose undo has begun, each with what that has left. */
   private final Map<HostName, Set<String>> remaining = new HashMap<>();
 
+  private final Set<HostName> redone = new HashSet<>();
   private final Set<HostName> restored = new HashSet<>();
   private final Map<HostName, String> lastUndone = new HashMap<>();
   private @Nullable List<HostRun> failedAtEnd;
@@ -89,6 +90,19 @@ final class FailureUndo {
     return remaining.containsKey(host.name());
   }
 
+  /**
+   * Returns whether a failed host works, as far as its tests show, beside a change that stays. A
+   * former release may not fit that.
+   */
+  boolean worksWithLastingChange(HostRun host) {
+    return !host.isUnreachable()
+        && context.undo().lasting().first(host.name()).isPresent()
+        && (redone.contains(host.name())
+            || Regressions.hasFailedElsewhere(host)
+            || (host.tests().proxy().orElse(host).tests().failure().isEmpty()
+                && host.tests().hasAnswered()));
+  }
+
   /** Leaves the failures of some hosts alone, unless they have done harm. */
   void leave(List<HostRun> hosts) {
     judged.addAll(EngineRun.names(hosts));
@@ -110,7 +124,7 @@ final class FailureUndo {
   /**
    * The hosts to undo.
    *
-   * @param onTrial those for which only the undo can show whether the run has broken their test
+   * @param onTrial those that would keep their changes, were it not for a test
    */
   record Selection(List<HostRun> certain, List<HostRun> onTrial) {}
 
@@ -134,11 +148,9 @@ final class FailureUndo {
       Map<UndoRule, String> own = new HashMap<>(facts.getOrDefault(host, Map.of()));
       UndoRule rule = UndoRule.decide(own.keySet());
       own.remove(UndoRule.REGRESSION);
-      boolean isDoubtful =
-          regressions.of(host).filter(test -> test.isRepeatable() && !test.isCertain()).isPresent();
       if (!rule.undoes()) {
         keep(host, own.getOrDefault(rule, ""));
-      } else if (isDoubtful && !UndoRule.decide(own.keySet()).undoes()) {
+      } else if (!UndoRule.decide(own.keySet()).undoes()) {
         selected.onTrial().add(host);
       } else {
         selected.certain().add(host);
@@ -284,6 +296,7 @@ final class FailureUndo {
                     .map(Restorations.Work::host)
                     .filter(host -> !host.isFailed())
                     .toList()));
+    useless.removeIf(host -> regressions.of(host).orElseThrow().isCertain());
     List<Restorations.Work> work = new ArrayList<>();
     for (Restorations.Work each :
         context.interruption().isRequested() ? List.<Restorations.Work>of() : undone) {
@@ -306,7 +319,11 @@ final class FailureUndo {
     work.stream()
         .map(Restorations.Work::host)
         .filter(host -> !host.isFailed() && !context.interruption().isRequested())
-        .forEach(host -> remaining.remove(host.name()));
+        .forEach(
+            host -> {
+              remaining.remove(host.name());
+              redone.add(host.name());
+            });
   }
 
   private void undo(

@@ -42,8 +42,8 @@ final class Regressions {
   /**
    * A test that has ended the run on a host, although it used to pass.
    *
-   * @param isRepeatable whether it asks a host what it asked then, so that it must pass after an
-   *     undo
+   * @param isRepeatable false if its failure after an undo would show nothing, since it may name
+   *     the new release
    * @param isCertain whether no third party can be the cause
    */
   record Regression(TaskInstance test, boolean isRepeatable, boolean isCertain) {}
@@ -120,11 +120,17 @@ final class Regressions {
             || !host.tests().after(PassedTests.NONE).of(test.instance().task()).containsAll(passed);
     boolean failedAlready =
         isSame && calls.stream().noneMatch(call -> before(host, call).orElse(true));
+    boolean mayWork = !calls.isEmpty() && host.tests().hasAnswered();
     return !hasPassed || failedAlready
         ? Optional.empty()
         : Optional.of(server(host, calls))
             .filter(server -> server != Server.FOREIGN)
-            .map(server -> new Regression(test.instance(), isSame, server == Server.OWN));
+            .map(
+                server ->
+                    new Regression(
+                        test.instance(),
+                        isSame || (server == Server.UNKNOWN && mayWork),
+                        server == Server.OWN));
   }
 
   Optional<Regression> of(HostRun host) {
@@ -135,6 +141,14 @@ final class Regressions {
     return preflight
         .flatMap(check -> check.host(host.name()))
         .flatMap(checked -> checked.tests().hasPassed(call));
+  }
+
+  /** Returns whether a test has failed that asks only other machines. */
+  static boolean hasFailedElsewhere(HostRun host) {
+    return server(
+            host,
+            tester(host).tests().failure().stream().flatMap(each -> each.calls().stream()).toList())
+        == Server.FOREIGN;
   }
 
   /** Lets the host resolve the addresses of some calls. */
@@ -201,7 +215,7 @@ final class Regressions {
                         context.expressions().name(broken.test(), host.vars()),
                         host.name(),
                         isAlike
-                            ? "The cause may be elsewhere, or a change that no undo takes back."
+                            ? "Unless it expects the new release, the cause is elsewhere, or a change that no undo takes back."
                             : "It gets another answer now, so it may only expect the new release.")));
     return isAlike;
   }

@@ -13,7 +13,7 @@ final class Rename {
   final Replacement replacement;
   final SuccessorWatch watch;
 
-  /** Whether a validator has rejected the leftovers beside their successors. */
+  /** Whether the leftovers are known to collide with their successors before these are loaded. */
   final boolean isRejected;
 
   /** The successors that are units, with the instances that tasks have started. */
@@ -50,5 +50,11 @@ final class Rename {
         .flatMap(sight -> sight.running().stream())
         .filter(unit -> !suspects.contains(unit))
         .toList();
+  }
+
+  /** Returns whether the leftovers are gone, and no successor is missing or stopped. */
+  boolean isComplete() {
+    return isGone
+        && look().filter(sight -> sight.hasFiles() && sight.ended().isEmpty()).isPresent();
   }
 }

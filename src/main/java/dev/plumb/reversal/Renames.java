@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,10 +37,12 @@ final class Renames {
   private final EngineRun run;
   private final TaskContext context;
   private final RenameSearch search;
+  private final FailureUndo failures;
   private final Map<HostName, Collisions> open = new TreeMap<>();
   private final Set<HostName> unfinished = new HashSet<>();
 
-  Renames(EngineRun run, RenameSearch search) {
+  Renames(EngineRun run, RenameSearch search, FailureUndo failures) {
+    this.failures = failures;
     this.run = run;
     this.context = run.shared().tasks();
     this.search = search;
@@ -65,7 +66,9 @@ final class Renames {
         all.stream()
             .map(
                 each ->
-                    new Rename(new SuccessorWatch(host, each, context), rejected.contains(each)))
+                    new Rename(
+                        new SuccessorWatch(host, each, context),
+                        rejected.contains(each) || each.isDropIn()))
             .toList(),
         Collections.max(List.of(MIN_SETTLE, run.options().records().settle().time())));
   }
@@ -118,58 +121,82 @@ final class Renames {
     return !Collections.disjoint(unfinished, hosts);
   }
 
-  /**
-   * Ends the renames of hosts on which no further task runs.
-   *
-   * @param isUndone such a host has its leftovers again
-   */
-  void end(Collection<HostRun> hosts, Predicate<HostRun> isUndone) {
+  /** Ends the renames of hosts on which no further task runs. */
+  void end(Collection<HostRun> hosts) {
     boolean isInterrupted = context.interruption().isRequested();
     for (HostRun host : hosts) {
       Collisions own = open.remove(host.name());
       context.interceptors().remove(host.name());
-      if (own != null && (isInterrupted || !isUndone.test(host))) {
+      if (own == null) {
+        continue;
+      }
+      if (isInterrupted || !failures.isUndone(host)) {
         context.interruption().deferring(() -> end(host, own, isInterrupted));
       }
+      nameUntriedFiles(host, own.renames());
     }
   }
 
   private void end(HostRun host, Collisions own, boolean isInterrupted) {
-    boolean hasFailed =
-        isInterrupted
-            || host.isFailed()
-            || host.summary().isUnfinished()
-            || run.hasStopped(host.name());
-    List<Rename> broken =
-        own.renames().stream()
-            .filter(each -> !hasFailed && each.isReached && isBroken(each, host))
-            .toList();
-    if (!hasFailed && broken.isEmpty()) {
-      List<Rename> unseen =
-          own.renames().stream().filter(each -> each.isGone && each.look().isEmpty()).toList();
-      if (!unseen.isEmpty()) {
-        warn(
-            "Replacement unfinished",
-            "On %s, plumb has removed %s, but could not look for what replaces it."
-                .formatted(host.name(), names(unseen)));
+    List<Rename> removed = own.renames().stream().filter(each -> each.removal.isPresent()).toList();
+    if (isInterrupted
+        || host.isFailed()
+        || host.summary().isUnfinished()
+        || run.hasStopped(host.name())) {
+      if (removed.isEmpty()
+          || (!isInterrupted
+              && failures.worksWithLastingChange(host)
+              && removed.stream().allMatch(each -> each.isComplete() && !isBroken(each, host)))) {
+        confirm(host, own.removal(), removed);
+      } else {
+        takeBack(host, own.removal(), removed);
       }
-      TaskRunner.catchingUnreachable(context, host, () -> own.removal().confirm(own.renames()));
       return;
     }
-    // Reports print the failure now, and so before what follows from it.
-    context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
-    List<Rename> removed = own.renames().stream().filter(each -> each.removal.isPresent()).toList();
-    if (!removed.isEmpty()) {
-      takeBack(host, own.removal(), removed);
-    } else if (!broken.isEmpty()) {
+    List<Rename> broken =
+        own.renames().stream().filter(each -> each.isReached && isBroken(each, host)).toList();
+    if (broken.isEmpty()) {
+      confirm(host, own.removal(), removed);
+      return;
+    }
+    if (removed.isEmpty()) {
       warn(
           "Leftover stays",
           "On %s, what replaces %s is missing or has failed, so plumb prunes nothing there. Correct the cause, and apply with --prune again."
               .formatted(host.name(), names(broken)));
+    } else {
+      takeBack(host, own.removal(), removed);
     }
-    if (!hasFailed) {
-      // The prune after the apply would remove it.
-      host.count(Status.REFUSED, Excuse.NONE);
+    // The prune after the apply would remove it.
+    host.count(Status.REFUSED, Excuse.NONE);
+  }
+
+  private void confirm(HostRun host, EarlyRemoval removal, List<Rename> removed) {
+    List<Rename> unseen =
+        removed.stream().filter(each -> each.isGone && each.look().isEmpty()).toList();
+    if (!unseen.isEmpty()) {
+      warn(
+          "Replacement unfinished",
+          "On %s, plumb has removed %s, but could not look for what replaces it."
+              .formatted(host.name(), names(unseen)));
+    }
+    TaskRunner.catchingUnreachable(context, host, () -> removal.confirm(removed));
+  }
+
+  /**
+   * A test may have failed because a server prefers the former file, which may also have the
+   * traffic.
+   */
+  private void nameUntriedFiles(HostRun host, List<Rename> renames) {
+    List<Rename> untried =
+        renames.stream()
+            .filter(each -> each.isReached && each.removal.isEmpty() && !each.replacement.hasUnit())
+            .toList();
+    if (!untried.isEmpty() && !host.tests().failure().isEmpty()) {
+      warn(
+          "Leftover may collide",
+          "%s was still on %s beside its successor. If that has made the test fail, remove it in an earlier task with \"state: absent\"."
+              .formatted(names(untried), host.name()));
     }
   }
 
@@ -203,6 +230,8 @@ final class Renames {
   }
 
   private void warn(String summary, String detail) {
+    // Reports print the results now, and so before what follows from them.
+    context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
     context.events().warn(Diagnostic.warning(summary, Place.NONE, detail));
   }
 }

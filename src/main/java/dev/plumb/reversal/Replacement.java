@@ -90,6 +90,15 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
                         && goes.test(RemotePath.of(each.path()).name()));
   }
 
+  /** systemd merges all drop-ins of a unit, so a new one is never on trial beside the former. */
+  boolean isDropIn() {
+    return successors.stream()
+        .allMatch(
+            each ->
+                each.isNew()
+                    && each.path().matches(".*/systemd/(system|user)/[^/]+\\.d/[^/]+\\.conf"));
+  }
+
   boolean hasUnit() {
     return leftovers.stream()
         .anyMatch(each -> Dependencies.UNIT_STATES.contains(each.now().kind()));

@@ -20,7 +20,9 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,11 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
   private static final ShellScript SCRIPT = ShellScript.of(SuccessorWatch.class, "successors.sh");
   private static final Duration INTERVAL = Duration.ofMillis(300);
 
+  /** How long a successor gets to open its port. */
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private static final String LISTENS = "listens";
+
   /** The properties of a unit, each as {@code Name=value}. */
   private record UnitProperties(List<String> all) {
     boolean hasFailed() {
@@ -45,7 +52,7 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
     }
 
     boolean isJob() {
-      return all.contains("Type=oneshot");
+      return all.contains("Type=oneshot") && !all.contains("RemainAfterExit=yes");
     }
 
     List<String> restarts() {
@@ -102,15 +109,15 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
 
   /** Watches some units until one fails, or the time is over. Empty if the host does not answer. */
   Optional<Sight> watch(Set<String> units, Duration time) {
+    return watch(units, time, new HashMap<>());
+  }
+
+  private Optional<Sight> watch(
+      Set<String> units, Duration time, Map<String, UnitProperties> first) {
     long deadline = System.nanoTime() + time.toNanos();
-    Probe<String> look =
-        Probe.output(
-            command("look", Stream.concat(replacement.paths().stream(), units.stream()))
-                .unshared());
-    Map<String, UnitProperties> first = new HashMap<>();
+    List<String> names = Stream.concat(replacement.paths().stream(), units.stream()).toList();
     try {
-      while (host.session().queryNow(RoundTrip.Cause.LATER_PROBES, user(), look)
-          instanceof Reading.Observed<String>(String output)) {
+      while (ask("look", names) instanceof Reading.Observed<String>(String output)) {
         boolean isOver = System.nanoTime() >= deadline || context.interruption().isRequested();
         Sight sight = read(output.lines().toList(), first);
         if (isOver || units.isEmpty() || !sight.failed().isEmpty()) {
@@ -125,14 +132,60 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
     return Optional.empty();
   }
 
-  /** Returns whether some paths exist. */
-  boolean has(List<String> paths) {
+  /**
+   * Returns those of some started units that collide with former ones: they do not keep running, or
+   * have something that the stop of a former one would take away.
+   */
+  Set<String> rivals(Set<String> started, List<String> former, Duration settle) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    Set<String> held = holdings(former);
+    boolean mustListen = held.remove(LISTENS);
+    Map<String, UnitProperties> first = new HashMap<>();
+    Set<String> rivals = new TreeSet<>();
+    for (Duration time = settle; ; time = INTERVAL) {
+      boolean isStarting = false;
+      for (Sight sight : watch(started, time, first).stream().toList()) {
+        rivals.addAll(sight.failed());
+        rivals.addAll(sight.ended());
+        for (String unit : sight.running().stream().filter(replacement::hasSuccessor).toList()) {
+          Set<String> own = holdings(List.of(unit));
+          isStarting |= mustListen && unit.endsWith(".service") && !own.contains(LISTENS);
+          if (!Collections.disjoint(own, held)) {
+            rivals.add(unit);
+          }
+        }
+      }
+      if (!rivals.isEmpty()
+          || !isStarting
+          || System.nanoTime() > deadline
+          || context.interruption().isRequested()) {
+        return rivals;
+      }
+    }
+  }
+
+  /**
+   * Returns the lines of unit-holdings.sh. Without an answer no collision is seen, and so the
+   * leftover stays.
+   */
+  private Set<String> holdings(List<String> units) {
+    return !units.isEmpty()
+            && ask("holdings", units) instanceof Reading.Observed<String>(String lines)
+        ? new HashSet<>(lines.lines().toList())
+        : new HashSet<>();
+  }
+
+  private Reading<String> ask(String action, List<String> names) {
     return host.session()
         .queryNow(
             RoundTrip.Cause.LATER_PROBES,
             user(),
-            Probe.output(command("look", paths.stream()).unshared()))
-        .equals(Reading.of(""));
+            Probe.output(command(action, names.stream()).unshared()));
+  }
+
+  /** Returns whether some paths exist. */
+  boolean has(List<String> paths) {
+    return ask("look", paths).equals(Reading.of(""));
   }
 
   private Sight read(List<String> lines, Map<String, UnitProperties> first) {

@@ -1,6 +1,7 @@
 # title: successors:
-# usage: --system|--user look|reset-failed|start|stop PATH_OR_UNIT...
+# usage: --system|--user look|holdings|reset-failed|start|stop PATH_OR_UNIT...
 # A look prints a line for each missing path, and for each unit its name and properties.
+# include unit-holdings.sh
 scope=$1 action=$2
 shift 2
 if [ "$scope" = --user ]; then
@@ -11,8 +12,9 @@ for each; do
   case $action:$each in
     look:/*) [ -e "$each" ] || [ -L "$each" ] || echo absent ;;
     look:*)
-      state=$(systemctl show --property=ActiveState -p Result -p NRestarts -p Type "$scope" -- "$each") || exit
+      state=$(systemctl show --property=ActiveState -p Result -p NRestarts -p Type -p RemainAfterExit "$scope" -- "$each") || exit
       printf '%s %s\n' "$each" "$(printf %s "$state" | tr '\n' ' ')" ;;
+    holdings:*) holdings "$scope" "$each" || exit ;;
     stop:*) systemctl "$scope" stop -- "$each" ;;
     # A unit that has failed too often accepts no start.
     *)

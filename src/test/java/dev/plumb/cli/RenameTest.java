@@ -302,4 +302,28 @@ class RenameTest extends TeamFixture {
     assertThat(top.resolve("h/seen")).hasContent("blog shop");
     assertThat(top.resolve("h/apps").toFile().list()).containsExactly("blog");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --safe"})
+  void keepsARenameThatHasPassedItsTestBesideAMigration(String options) {
+    apply(site("shop"));
+    declare(
+        "command: touch ~migrated",
+        site("store"),
+        "meta: flush_handlers",
+        "{command: grep store ~loaded, changed_when: false}",
+        "command: cp ~mirror ~download");
+
+    assertThat(plumb(3, "apply site.yml --prune" + options)).doesNotContain("Leftover restored");
+
+    assertThat(entries()).containsExactly("store");
+  }
+
+  @Test
+  void namesAFormerFileThatMayHaveMadeATestFail() {
+    apply(site("shop"));
+    declare(site("store"), "wait_for: {path: ~page, timeout: 1}");
+
+    assertThat(plumb(3, "apply site.yml --prune")).contains("~d/shop was still on one");
+  }
 }

@@ -264,4 +264,26 @@ class SmokeTestUndoTest extends TeamFixture {
 
     sh(count + " | cmp - ~count");
   }
+
+  @Test
+  void putsTheChangesBackForALookUpThatNamesTheReleaseIfTheHostHasAnswered() {
+    declareDeploy(GREP + ", {shell: 'grep -q good ~mirror # ${v}', changed_when: false}");
+    deploy(0, "good");
+    sh("rm ~mirror");
+
+    deploy(3, "good2");
+
+    assertThat(live()).hasContent("good2");
+  }
+
+  @Test
+  void prefersABrokenPageToAServiceThatDoesNotStart() {
+    declareDeploy("{uri: {url: 'URL/live'}}");
+    sh("sed -i 's,cp ~settings,rm -f ~live; grep -qxf ~settings ~schema || exit; &,' site.yml");
+    deploy(0, "good");
+
+    assertThat(deploy(3, "bad")).contains("keeps changes").doesNotContain("partly undone");
+
+    assertThat(live()).hasContent("bad");
+  }
 }

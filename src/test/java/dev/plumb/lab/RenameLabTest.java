@@ -147,4 +147,44 @@ class RenameLabTest {
 
     assertThat(running() + " " + on("ls /etc/renamed")).isEqualTo("renamed-app green");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sleep 1d\\nRuntimeDirectory=renamed.shared",
+        "touch /run/renamed.shared\\nType=oneshot\\nRemainAfterExit=yes\\nExecStop=rm /run/renamed.shared",
+        "sh -c 'trap \\\"rm /run/renamed.shared\\\" TERM; systemd-socket-activate -al /run/renamed.shared true'",
+        "sh -c 'sleep 8; touch /run/renamed.shared; exec systemd-socket-activate -al 8477 true'"
+      })
+  void leavesASuccessorAllThatItSharesWithTheFormerUnit(String program) throws IOException {
+    on("rm -rf /run/renamed.shared");
+    deployBlue(program, START + ", {wait_for: {path: /run/renamed.shared}}, {command: sleep 4}");
+
+    deploy(0, "green");
+
+    assertThat(on("test -e /run/renamed.shared && systemctl is-active renamed-blue renamed-green"))
+        .isEqualTo("inactive\nactive");
+  }
+
+  @Test
+  void restartsAUnitWithOnlyItsNewDropIn() throws IOException {
+    on(
+        """
+        cd /etc/systemd/system; mkdir renamed-app.service.d
+        printf '[Service]\\nExecStart=sleep 1d\\nExecStartPre=sh -c "printenv V >/run/renamed.v"\\n' >renamed-app.service
+        """);
+    Files.writeString(
+        folder.resolve("site.yml"),
+        """
+        - hosts: node2
+          tasks:
+            - {name: drop-in, copy: {dest: '/etc/systemd/system/renamed-app.service.d/${v}.conf', content: "[Service]\\nEnvironment=V=${v}"}}
+            - systemd: {name: renamed-app, state: restarted, daemon_reload: true}
+        """);
+    deploy(0, "override");
+
+    deploy(0, "10-first");
+
+    assertThat(on("cat /run/renamed.v")).isEqualTo("10-first");
+  }
 }

@@ -8,6 +8,7 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.AsksServers;
 import dev.plumb.project.playbook.Block;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.UnknownValueException;
@@ -43,6 +44,7 @@ public final class HostTests {
   private List<TestRun> failure = List.of();
   private boolean hasEndedRun;
   private boolean hasHostFailed;
+  private boolean hasAnswered;
   private Optional<HostRun> proxy = Optional.empty();
 
   /** Notes an item of any task of an apply. */
@@ -55,6 +57,10 @@ public final class HostTests {
     if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
       if (TestRun.onlyReads(call)) {
         run(of, prepared).add(call, outcome);
+        hasAnswered |= !outcome.failed() && call.spec() instanceof AsksServers;
+      } else if (outcome.status() == Status.CHANGED
+          && (of.instance().isHandler() || !written.has(ModuleTrait.TAKES_COMMAND_LINE))) {
+        hasAnswered = false;
       }
     } else if (item instanceof PreparedTask.Item.Skipped
         && of.context().preparer().alwaysFails(of.instance())) {
@@ -133,6 +139,14 @@ public final class HostTests {
       case FAILED -> isAlike ? Repetition.FAILS_ALIKE : Repetition.FAILS_OTHERWISE;
       case UNKNOWN, REFUSED, UNREACHABLE, LOCKED -> Repetition.FAILS_OTHERWISE;
     };
+  }
+
+  /**
+   * Returns whether a request, a wait or a command has passed since a module or a handler last
+   * changed the host.
+   */
+  public boolean hasAnswered() {
+    return hasAnswered;
   }
 
   public boolean isEmpty() {
