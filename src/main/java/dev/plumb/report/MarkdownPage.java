@@ -33,8 +33,8 @@ final class MarkdownPage {
   }
 
   /**
-   * Shortens the details first, then the lists of a task's results, and leaves out the last entries
-   * only after that.
+   * Shortens the details first, then the names of changes, then the lists of a task's results, and
+   * leaves out the last entries only after that.
    */
   String within(int limit) {
     String whole = text(Shortening.NONE, Shortening.NONE);
@@ -46,7 +46,9 @@ final class MarkdownPage {
     Shortening all = new Shortening(0);
     if (text(all, all).length() <= room) {
       boolean namesAll = text(all, Shortening.NONE).length() <= room;
-      Function<Shortening, String> page = cut -> text(cut, namesAll ? Shortening.NONE : cut);
+      boolean namesFit = text(all.keepingNames(true), Shortening.NONE).length() <= room;
+      Function<Shortening, String> page =
+          cut -> text(cut.keepingNames(namesFit), namesAll ? Shortening.NONE : cut);
       return page.apply(Shortening.mildest(room, cut -> page.apply(cut).length() <= room))
           + NOTE.formatted("the longest details are shortened", digest);
     }

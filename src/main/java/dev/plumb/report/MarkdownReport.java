@@ -21,11 +21,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -412,20 +414,22 @@ public final class MarkdownReport extends FileReport {
                     : "");
     List<String> details = new ArrayList<>(result.declared().orElse("").lines().toList());
     details.addAll(Markup.details(group, shown));
+    Set<String> changes = new HashSet<>();
     for (TaskResult.PropertyChange change : result.differences()) {
+      changes.add(change.describe());
       // The message explains what the change only counts.
       String explanation = result.message().orElse("").lines().findFirst().orElse("");
       if (explanation.startsWith(change.property() + ": ") && details.remove(explanation)) {
-        Collections.replaceAll(
-            details,
-            change.describe(),
+        String explained =
             explanation
-                + (change.origin() == Origin.NONE ? "" : " (" + change.origin().text() + ")"));
+                + (change.origin() == Origin.NONE ? "" : " (" + change.origin().text() + ")");
+        Collections.replaceAll(details, change.describe(), explained);
+        changes.add(explained);
       }
     }
     return new Entry(
         List.of(result.place(), result.task()),
-        (cut, _) -> text(result, headline, cut.details(details)));
+        (cut, _) -> text(result, headline, cut.details(details, changes)));
   }
 
   private static String text(TaskResult result, String headline, List<String> details) {

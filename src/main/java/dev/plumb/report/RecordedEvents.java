@@ -147,6 +147,9 @@ public final class RecordedEvents {
         new ResultScope(
             optional("delegate").map(HostName::new),
             list("include_items").stream().map(Value::toString).toList(),
+            list(fields.containsKey("include_names") ? "include_names" : "include_items").stream()
+                .map(Value::toString)
+                .toList(),
             optional("subject")),
         fields.containsKey("effects") ? Optional.of(effects()) : Optional.empty(),
         cause());
@@ -243,7 +246,8 @@ public final class RecordedEvents {
                               by.optional("commit").orElse(""))),
               new TaskResult.PropertyChange.Wording(
                   part.text("property"), part.text("before"), part.text("after")),
-              part.optional("modified")));
+              part.optional("modified"),
+              false));
     }
     return changes;
   }

@@ -208,6 +208,13 @@ final class ReportJson {
     if (result.ignored()) {
       json.writeBooleanField(result.excuse().toString(), true);
     }
+    if (!result.scope().includeNames().equals(result.scope().includeItems())) {
+      json.writeArrayFieldStart("include_names");
+      for (String name : result.scope().includeNames()) {
+        json.writeString(name);
+      }
+      json.writeEndArray();
+    }
     if (result.printsMessage()) {
       json.writeBooleanField("prints_message", true);
     }

@@ -2,6 +2,7 @@ package dev.plumb.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -9,10 +10,19 @@ import java.util.function.Predicate;
  * between lines: a part of a secret would not be masked.
  *
  * @param most the characters that each part may have
+ * @param keepsNames whether the lines that name changes and files stay even beyond that
  */
-record Shortening(int most) {
+record Shortening(int most, boolean keepsNames) {
 
   static final Shortening NONE = new Shortening(Integer.MAX_VALUE);
+
+  Shortening(int most) {
+    this(most, false);
+  }
+
+  Shortening keepingNames(boolean keeps) {
+    return new Shortening(most, keeps);
+  }
 
   /**
    * Returns the mildest one that lets something fit; if there is none, the one that leaves nothing.
@@ -33,12 +43,14 @@ record Shortening(int most) {
 
   /**
    * Returns the details of a result. Those of its files and arguments that are short stay whole.
+   *
+   * @param changes those of the lines that state a change
    */
-  List<String> details(List<String> lines) {
+  List<String> details(List<String> lines, Set<String> changes) {
     if (fitting(lines) == lines.size()) {
       return lines;
     }
-    if (most == 0) {
+    if (most == 0 && !keepsNames) {
       return List.of();
     }
     List<List<String>> blocks = new ArrayList<>();
@@ -48,7 +60,34 @@ record Shortening(int most) {
       }
       blocks.getLast().add(line);
     }
-    return lines(mildest(most, each -> length(each.blocks(blocks)) <= most).blocks(blocks));
+    List<String> cut = mildest(most, each -> length(each.blocks(blocks)) <= most).blocks(blocks);
+    return length(cut) <= most ? cut : names(lines, changes);
+  }
+
+  /** Returns the lines that name something and, as far as they fit, the others that are no diff. */
+  private List<String> names(List<String> lines, Set<String> changes) {
+    Predicate<String> isName =
+        line ->
+            changes.contains(line)
+                || line.startsWith("(no lines of ")
+                || (line.startsWith("+++ ") && line.endsWith(" (after)"));
+    List<String> names = lines.stream().filter(isName).toList();
+    long room = most - length(names);
+    if (room < 0 && !keepsNames) {
+      return counted(names.subList(0, fitting(names)), lines);
+    }
+    List<String> kept = new ArrayList<>();
+    for (String line : lines) {
+      if (isName.test(line)) {
+        kept.add(line);
+      } else if (isHeading(line) && !line.startsWith("--- ")) {
+        room -= line.length() + 1;
+        if (room >= 0) {
+          kept.add(line);
+        }
+      }
+    }
+    return counted(kept, lines);
   }
 
   private static boolean isHeading(String line) {
@@ -68,7 +107,11 @@ record Shortening(int most) {
 
   /** Returns the first lines, and one that counts the others. */
   List<String> lines(List<String> all) {
-    List<String> kept = new ArrayList<>(all.subList(0, fitting(all)));
+    return counted(all.subList(0, fitting(all)), all);
+  }
+
+  private static List<String> counted(List<String> some, List<String> all) {
+    List<String> kept = new ArrayList<>(some);
     int missing = all.size() - kept.size();
     if (missing > 0) {
       kept.add("(" + missing + (missing == 1 ? " more line)" : " more lines)"));

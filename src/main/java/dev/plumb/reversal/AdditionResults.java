@@ -70,12 +70,13 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
       // A leftover that no apply has lacked yet comes from an edit of the playbook.
       TaskResult.PropertyChange difference =
           new TaskResult.PropertyChange(
-              "state",
-              "present, " + events.withoutSecrets(each.addition().orElseThrow().describe()),
-              "absent",
-              List.of(),
-              each.entry().isDropped() ? Origin.DRIFT : Origin.PENDING,
-              Optional.empty());
+                  "state",
+                  "present, " + events.withoutSecrets(each.addition().orElseThrow().describe()),
+                  "absent",
+                  List.of(),
+                  each.entry().isDropped() ? Origin.DRIFT : Origin.PENDING,
+                  Optional.empty())
+              .withPrivacy(each.addition().orElseThrow().isPrivate());
       differences.add(difference);
       Optional<String> message = shown.stays().map("stays: "::concat);
       events.publish(

@@ -85,7 +85,8 @@ public record UndeclaredThings(
             Duration.ZERO,
             Addition.Need.NOTHING,
             0,
-            "");
+            "",
+            false);
     return survey.judge(found, List.of()).isEmpty();
   }
 }

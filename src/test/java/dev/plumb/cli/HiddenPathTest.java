@@ -32,4 +32,20 @@ class HiddenPathTest extends TeamFixture {
       sh("groupdel " + group);
     }
   }
+
+  @Test
+  void keepsWhatAnotherProjectDeclaresUnderASecretName() {
+    apply("a", "green-kettle");
+    Project first = at;
+    at = new Project(top.resolve("other"));
+    at.write("plumb.yml", "project: other\ninventory: " + first.path("hosts"));
+    at.write("web.yml", play("all", "copy: {dest: '~${site_secret}', content: x}"));
+    plumb(0, "apply web.yml -e site_secret=green-kettle");
+    at = first;
+    apply("a");
+
+    prune();
+
+    assertThat(files()).contains("green-kettle");
+  }
 }

@@ -128,4 +128,28 @@ class PrintedCommandsTest extends TeamFixture {
         .isEqualTo(
             failed + sentence + ": (no command is shown, because it would contain a secret)");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"640 ~d/conf", "750 ~d"})
+  void printsNoAdoptionThatOmitsAPrivateFile(String mode) {
+    at.write("files/conf", "one\n");
+    sh("mkdir ~d");
+    apply("copy: {src: conf, dest: ~d/conf}");
+    sh("echo two >>~d/conf; chmod " + mode);
+
+    assertThat(plumb(2, "check site.yml"))
+        .contains("    plumb apply", "adopt it by name.")
+        .doesNotContain("plumb adopt");
+  }
+
+  @Test
+  void printsNoAdoptionThatOmitsAnUndeclaredPrivateFile() {
+    at.write("group_vars/all.yml", onHost("plumb_exclusive: {directories: [~d]}"));
+    apply("file: {path: ~d, state: directory}");
+    sh("echo one >~d/new; chmod 640 ~d/new");
+
+    assertThat(plumb(2, "check site.yml"))
+        .contains("adopt it by name.")
+        .doesNotContain("plumb adopt");
+  }
 }

@@ -221,4 +221,37 @@ class PrivateTextTest extends TeamFixture {
 
     assertThat(plumb(0, ADOPT + " ~relay ~new")).contains("Adopted 2 of 2").doesNotContain("hush");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"closed", "closed/below", "link", "made", "parts"})
+  void showsNoLinesOfANewFileInAClosedDirectory(String directory) {
+    sh("mkdir -m 750 ~closed; ln -s closed ~link; echo hush >~source");
+
+    assertThat(
+            withoutLeak(
+                "file: {path: ~closed/below, state: directory}",
+                "file: {path: ~made, state: directory, mode: '0700'}",
+                "file: {path: ~parts, mode: o-x}",
+                "copy: {src: tree/relay, dest: ~%s/new}".formatted(directory),
+                "copy: {src: ~source, dest: ~%s/copy, remote_src: true}".formatted(directory),
+                "copy: {content: x, dest: ~first, mode: '0644'}",
+                COPY))
+        .contains("/new: other users cannot read it)", "+workers 8");
+  }
+
+  @Test
+  void givesScriptsTheWholeItemOfAnIncludeWithoutNoLog() {
+    at.write("open.yml", "- command: 'true'");
+    at.write("closed.yml", "- command: 'true'\n- {command: 'true', no_log: true}");
+    declare(
+        "{include_tasks: open.yml, loop: [{domain: beta.org, port: 82, pin: hush}]}",
+        "{include_tasks: closed.yml, loop: [{name: shop, pin: hush}]}");
+
+    assertThat(plumb(2, "plan site.yml -o ~plan --format json"))
+        .containsIgnoringWhitespaces(
+            "\"include_items\": [\"{domain: beta.org, port: 82, pin: hush}\"]",
+            "\"include_items\": [\"shop\"]");
+    at.plumb("plan", "show", onHost("~plan"), "--format", "markdown");
+    assertThat(at.output()).contains("for beta.org)").doesNotContain("hush");
+  }
 }

@@ -137,4 +137,28 @@ class ReleasedReviewsTest {
 
     assertThat(check("0.5.0/assemble.plan", "--allow-declared")).isEqualTo(6);
   }
+
+  @ParameterizedTest
+  @CsvSource({"0.5.0/hidden.plan, 6", "0.6.0/hidden.plan, 2"})
+  void countsNoOtherContentBehindAMask(String plan, int unchanged) throws IOException {
+    // Nothing in the plan of 0.5.0 shows which content its hidden copy has.
+    assertThat(deploy("hidden.yml", plan)).as(project::output).isEqualTo(unchanged);
+    assertThat(project.output()).doesNotContainPattern("the task \"a (secret|guessed|new)");
+
+    sh("echo edited | tee private to/other >from/first");
+
+    assertThat(deploy("hidden.yml", plan)).isEqualTo(6);
+    assertThat(project.output())
+        .contains("a secret", "a guessed secret", "a hidden copy")
+        .doesNotContain("a new secret", "a new hidden file");
+  }
+
+  @Test
+  void appliesNoPlanOverOtherContentBehindAMask() {
+    assertThat(check("0.6.0/hidden.plan", "--diff")).as(project::output).isEqualTo(2);
+
+    sh("echo edited >private");
+
+    assertThat(check("0.6.0/hidden.plan", "--diff")).isEqualTo(6);
+  }
 }

@@ -105,4 +105,29 @@ class LongMarkdownTest {
 
     assertThat(page(1)).contains("of 3000 entries are missing here");
   }
+
+  @Test
+  void namesEachFileOfATreeBeforeItKeepsAnyLines() throws IOException {
+    List<String> files =
+        IntStream.range(0, 40).mapToObj("/srv/tree/file%d.conf"::formatted).toList();
+    report.accept(
+        new TaskResults("upload", "copy")
+            .ends(
+                "node0",
+                Status.CHANGED,
+                files.stream()
+                    .map(name -> difference(name + " content", "a", "b", "+x".repeat(500)))
+                    .toArray(TaskResult.PropertyChange[]::new)));
+    change(
+        "tree",
+        String.join(
+            "",
+            files.stream().map("--- %s (before)\n+++ %<s (after)\n+a line\n"::formatted).toList()));
+    IntStream.range(0, 80).forEach(i -> change("site " + i, ("+setting " + i + "\n").repeat(200)));
+
+    String page = page(1);
+
+    assertThat(files)
+        .allMatch(name -> page.contains(name + " content") && page.contains(name + " (after)"));
+  }
 }

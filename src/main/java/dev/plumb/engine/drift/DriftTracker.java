@@ -59,9 +59,9 @@ public final class DriftTracker {
   /** A user on a host, who has a record there. */
   public record Owner(HostSession session, RunAs as) {}
 
-  private record Label(Origin origin, Optional<LastApplied> by, Optional<Instant> modified) {
+  private record Label(Origin origin, Optional<LastApplied> by, ModificationTimes.Found file) {
     Label(Origin origin, Optional<LastApplied> by) {
-      this(origin, by, Optional.empty());
+      this(origin, by, ModificationTimes.Found.NOTHING);
     }
   }
 
@@ -401,7 +401,12 @@ public final class DriftTracker {
 
   /** Returns when the file of a difference was changed, once {@link #dateDrift} has found out. */
   public Optional<Instant> modified(Change change) {
-    return labels.getOrDefault(change, UNLABELLED).modified();
+    return labels.getOrDefault(change, UNLABELLED).file().modified();
+  }
+
+  /** Returns in the same way whether other users cannot read that file. */
+  public boolean isPrivate(Change change) {
+    return labels.getOrDefault(change, UNLABELLED).file().isPrivate();
   }
 
   /**
@@ -410,12 +415,12 @@ public final class DriftTracker {
    * @param times asks the host about those of the changes that are drift, if there are any
    */
   public void dateDrift(
-      List<Change> changes, Function<List<Change>, List<Optional<Instant>>> times) {
+      List<Change> changes, Function<List<Change>, List<ModificationTimes.Found>> times) {
     List<Change> drift =
         changes.stream()
             .filter(change -> origin(change) == Origin.DRIFT || origin(change) == Origin.BOTH)
             .toList();
-    List<Optional<Instant>> found = drift.isEmpty() ? List.of() : times.apply(drift);
+    List<ModificationTimes.Found> found = drift.isEmpty() ? List.of() : times.apply(drift);
     for (int i = 0; i < found.size(); i++) {
       Change change = drift.get(i);
       labels.put(change, new Label(origin(change), lastApplied(change), found.get(i)));

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the holders in a ledger are to the playbook of a run on one host. Not thread-safe. */
 public final class Holders {
@@ -94,6 +95,7 @@ public final class Holders {
   private final Set<TaskInstance> tasks;
   private final Set<List<String>> taskKeys = new HashSet<>();
   private final Map<String, Standing> known = new HashMap<>();
+  private @Nullable Boolean hasSecretIds;
 
   public Holders(
       DriftTracker applied,
@@ -252,6 +254,21 @@ public final class Holders {
   public Stream<Held> ofThing(String key) {
     return ledger.of(Ledger.thingOf(key)).entrySet().stream()
         .map(each -> new Held(each.getKey(), each.getValue(), of(each.getKey(), each.getValue())));
+  }
+
+  /**
+   * Returns the entries of others who declare the same thing, but for whom its name is a secret.
+   */
+  public Stream<Held> underSecretName(Held held) {
+    // Such an identity is slow to compute.
+    if (hasSecretIds == null) {
+      hasSecretIds = ledger.keys().stream().anyMatch(key -> key.startsWith(Digests.SLOW));
+    }
+    return hasSecretIds
+        ? held.entry().made().stream()
+            .flatMap(thing -> ofThing(ownership.secretId(Ledger.thingOf(held.key()), thing) + "."))
+            .filter(Held::mayStillDeclare)
+        : Stream.empty();
   }
 
   /** Returns the listed entries apart from those of some things, the run's own first. */

@@ -3,6 +3,7 @@ package dev.plumb.engine.drift;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.session.HostText;
 import dev.plumb.module.Findings;
 import dev.plumb.restore.FileTimes;
 import dev.plumb.state.Probe;
@@ -12,17 +13,38 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks a host when the files of a call were changed, in one request. */
+/**
+ * Asks a host when the files of a call were changed, and whether they are private, in one request.
+ */
 public record ModificationTimes(DriftTracker.Call checked) {
 
-  /** Returns the time for each change, or an empty list if the host cannot answer. */
-  public List<Optional<Instant>> of(List<Change> changes) {
-    Probe<List<Optional<Instant>>> all = Probe.all(changes.stream().map(this::probe).toList());
+  /** What the host shows of the file of a change. */
+  public record Found(Optional<Instant> modified, boolean isPrivate) {
+    static final Found NOTHING = new Found(Optional.empty(), false);
+  }
+
+  /** Returns the answer for each change, or an empty list if the host cannot answer. */
+  public List<Found> of(List<Change> changes) {
+    Probe<List<Found>> all =
+        Probe.all(
+            changes.stream()
+                .map(change -> probe(change).and(privacy(change), Found::new))
+                .toList());
     return !all.questions().isEmpty()
             && checked.session().query(RoundTrip.Cause.LAST_APPLIED, checked.call().runAs(), all)
-                instanceof Reading.Observed<List<Optional<Instant>>>(var times)
+                instanceof Reading.Observed<List<Found>>(var times)
         ? times
         : List.of();
+  }
+
+  private Probe<Boolean> privacy(Change change) {
+    return change
+        .file()
+        .map(
+            file ->
+                HostText.privacyOf(
+                    file.path(), checked.session(), checked.call().instance().playbook()))
+        .orElseGet(() -> Probe.constant(false));
   }
 
   private Probe<Optional<Instant>> probe(Change change) {

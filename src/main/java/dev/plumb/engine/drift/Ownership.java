@@ -213,7 +213,11 @@ public final class Ownership {
    * @param plainId the thing's own, which takes a digest to compute
    */
   public String id(String plainId, Thing thing, ModuleCall<?, ?> call) {
-    return isSecret(thing, call) ? digests.slow(plainId, thing.kind() + thing.file()) : plainId;
+    return isSecret(thing, call) ? secretId(plainId, thing) : plainId;
+  }
+
+  String secretId(String plainId, Thing thing) {
+    return digests.slow(plainId, thing.kind() + thing.file());
   }
 
   private boolean isSecret(Thing thing, ModuleCall<?, ?> call) {

@@ -9,16 +9,21 @@ import java.util.Optional;
  *
  * @param delegate the host on which the task acts, if that is another one
  * @param includeItems the labels of the items of the includes around the task, outermost first
+ * @param includeNames the same for people, without the other values of an item
  * @param subject the path or name that a task without a name manages
  */
 public record ResultScope(
-    Optional<HostName> delegate, List<String> includeItems, Optional<String> subject) {
+    Optional<HostName> delegate,
+    List<String> includeItems,
+    List<String> includeNames,
+    Optional<String> subject) {
 
   public static final ResultScope NONE =
-      new ResultScope(Optional.empty(), List.of(), Optional.empty());
+      new ResultScope(Optional.empty(), List.of(), List.of(), Optional.empty());
 
   public ResultScope {
     includeItems = List.copyOf(includeItems);
+    includeNames = List.copyOf(includeNames);
   }
 
   /** Returns what follows the names of the hosts whose task it is. */
@@ -28,6 +33,6 @@ public record ResultScope(
 
   /** Returns what follows the name and the item of the task. */
   public String inclusion() {
-    return includeItems.isEmpty() ? "" : " (included for " + String.join(" / ", includeItems) + ")";
+    return includeNames.isEmpty() ? "" : " (included for " + String.join(" / ", includeNames) + ")";
   }
 }

@@ -106,6 +106,9 @@ public record TaskResult(
     };
   }
 
+  /** Stands for each text of a task with {@code no_log}. */
+  public static final String HIDDEN = "(hidden by no_log)";
+
   /** Returns the same result with an excuse for the failure. */
   public TaskResult with(Excuse other) {
     return with(task, other);
@@ -196,6 +199,7 @@ public record TaskResult(
    * @param origin why the host differs or differed
    * @param forScripts the words of the JSON report, which stay as they were released
    * @param modified when a file with drift was changed, by the clock of its host
+   * @param isPrivate whether it is drift in the text of a file that {@code no_log} or a mode hides
    */
   public record PropertyChange(
       String property,
@@ -205,7 +209,8 @@ public record TaskResult(
       Origin origin,
       Optional<LastApplied> lastApplied,
       Wording forScripts,
-      Optional<String> modified) {
+      Optional<String> modified,
+      boolean isPrivate) {
 
     /** The name of a property and its two values. */
     public record Wording(String property, String before, String after) {}
@@ -230,13 +235,19 @@ public record TaskResult(
           origin,
           lastApplied,
           new Wording(property, before, after),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
 
     /** Returns what hosts with the same difference have in common. */
     public PropertyChange withoutTime() {
       return new PropertyChange(
-          property, before, after, diff, origin, lastApplied, forScripts, Optional.empty());
+          property, before, after, diff, origin, lastApplied, forScripts, Optional.empty(), false);
+    }
+
+    public PropertyChange withPrivacy(boolean other) {
+      return new PropertyChange(
+          property, before, after, diff, origin, lastApplied, forScripts, modified, other);
     }
 
     public Wording forPeople() {

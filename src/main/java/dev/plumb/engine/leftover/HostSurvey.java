@@ -134,7 +134,10 @@ public final class HostSurvey {
   private Optional<Candidate> judge(DriftTracker.Owner owner, Held first, boolean all) {
     LedgerEntry entry = first.entry();
     List<Held> holders =
-        records.values().stream().flatMap(record -> record.ofThing(first.key())).toList();
+        records.values().stream()
+            .flatMap(
+                record -> Stream.concat(record.ofThing(first.key()), record.underSecretName(first)))
+            .toList();
     List<Preview> possible =
         gaps.get().stream().filter(gap -> gap.mayDeclare(entry, entry.isDropped())).toList();
     boolean isOwn = first.is(Relation.OWN);

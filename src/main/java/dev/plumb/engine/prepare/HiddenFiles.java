@@ -12,6 +12,7 @@ public final class HiddenFiles {
 
   private final EncryptedSources encrypted;
   private final Set<PathUse> written = new HashSet<>();
+  private final Set<RemotePath> closed = new HashSet<>();
 
   HiddenFiles(EncryptedSources encrypted) {
     this.encrypted = encrypted;
@@ -38,6 +39,22 @@ public final class HiddenFiles {
 
   public synchronized boolean contains(RemotePath file) {
     return written.stream().anyMatch(use -> use.mayChange(file));
+  }
+
+  /**
+   * Notes whether a task keeps other users out of a directory. In a check, the host cannot show
+   * that.
+   */
+  public synchronized void setClosed(RemotePath directory, boolean isClosed) {
+    if (isClosed) {
+      closed.add(directory);
+    } else {
+      closed.remove(directory);
+    }
+  }
+
+  public synchronized boolean isInClosedDirectory(RemotePath file) {
+    return closed.stream().anyMatch(each -> !each.equals(file) && each.contains(file.value()));
   }
 
   /** Returns whether a text is that of a source that git may keep encrypted. */

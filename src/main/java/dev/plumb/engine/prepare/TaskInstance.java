@@ -61,6 +61,8 @@ public final class TaskInstance {
   /** The include that has added this handler to the play during the run. */
   private @Nullable TaskInstance addedBy;
 
+  private volatile boolean includesNoLog;
+
   /** Counts the includes within includes below the same task of the play. */
   private final AtomicInteger nested;
 
@@ -142,6 +144,16 @@ public final class TaskInstance {
 
   public Play play() {
     return play;
+  }
+
+  /** Returns the path of the file that has its play. */
+  public String playbook() {
+    return play.place().source().name();
+  }
+
+  /** Returns whether a task that it has included so far, at any depth, may have {@code no_log}. */
+  public boolean includesNoLog() {
+    return includesNoLog;
   }
 
   /** Returns the index of the item for which the include around it has added it. */
@@ -262,6 +274,11 @@ public final class TaskInstance {
       Preparer preparer) {
     preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
     found.tasks().stream().filter(each -> !preparer.isSelected(each)).forEach(unselected::add);
+    if (found.tasks().stream()
+        .flatMap(each -> each.inherited().noLog().stream())
+        .anyMatch(value -> !value.toString().matches("(?i)false|no|off|0"))) {
+      Stream.concat(Stream.of(this), includes()).forEach(each -> each.includesNoLog = true);
+    }
     Position outside = new Position(Optional.of(position), item, 0);
     return new Included(
         IntStream.range(0, found.tasks().size())

@@ -6,6 +6,7 @@ import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.HiddenFiles;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.internal.ShowsLines.Fragment;
 import dev.plumb.module.internal.ShowsLines.Hints;
 import dev.plumb.module.internal.ShowsLines.Lines;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Loads the texts of the files that a call is about to change, in one request, for diffs. */
 public final class FileTextLoader {
@@ -51,6 +53,9 @@ public final class FileTextLoader {
 
   /** The files to read; then those that could be read, up to one byte beyond the limit. */
   private final Map<RemotePath, Optional<HostText>> texts = new HashMap<>();
+
+  /** Whether others cannot enter the directories of the files. A new file has no other sign. */
+  private final Map<RemotePath, Boolean> closed = new HashMap<>();
 
   private int files;
 
@@ -110,6 +115,26 @@ public final class FileTextLoader {
     return loaded;
   }
 
+  /** Notes the modes that a call gives to directories, for the diffs of later tasks. */
+  public static void noteModes(
+      List<Change> changes, ModuleCall<?, ?> call, HostSession session, HiddenFiles hidden) {
+    for (Change change : changes) {
+      if (change.property().equals("mode") && change.after().matches("[0-7]+")) {
+        List<PathUse> changed = call.footprint().paths().stream().filter(PathUse::changes).toList();
+        if (changed.stream()
+            .map(PathUse::access)
+            .allMatch(Set.of(PathUse.Access.DIRECTORY, PathUse.Access.ADJUSTS)::contains)) {
+          for (PathUse use : changed) {
+            hidden.setClosed(
+                use.path(),
+                HostText.closes(
+                    change.after(), use.path().value(), session, call.instance().playbook()));
+          }
+        }
+      }
+    }
+  }
+
   /** Returns whether the words of a change tell a saved plan which text it replaces. */
   private static boolean hasDigests(Change change) {
     return change.property().endsWith("content") && change.after().startsWith("sha256:");
@@ -138,19 +163,17 @@ public final class FileTextLoader {
       case Lines.Edited(String name, Bytes before, Bytes after) ->
           own.add(() -> new ShownFile.Entries(new ShownFile.Texts(name, before, after, false)));
       case Lines.Written(RemotePath path, Content after) ->
-          add(
-              own,
-              () ->
-                  unlessPrivate(
-                      path, ofWritten(path, after, false), file -> whyPrivate(path, file)));
+          add(own, () -> unlessPrivate(path, ofWritten(path, after, false), privacyOf(path)));
       case Lines.Copied(RemotePath source, RemotePath path) ->
           add(
               own,
-              () ->
-                  unlessPrivate(
-                      path,
-                      ofCopy(source, path),
-                      file -> whyPrivateSource(source).or(() -> whyPrivate(path, file))));
+              () -> {
+                var ofTarget = privacyOf(path);
+                return unlessPrivate(
+                    path,
+                    ofCopy(source, path),
+                    file -> whyPrivateSource(source).or(() -> ofTarget.apply(file)));
+              });
       case Lines.CopiedTree tree -> addTree(own, tree);
     }
   }
@@ -208,10 +231,7 @@ public final class FileTextLoader {
         file.path(),
         ofWritten(
             file.path(), file.after(), hasDigests(change) && change.before().equals("absent")),
-        shown ->
-            file.after() instanceof Content.Inline
-                ? whyPrivateText(shown)
-                : whyPrivate(file.path(), shown));
+        file.after() instanceof Content.Inline ? this::whyPrivateText : privacyOf(file.path()));
   }
 
   /** Withholds the lines of a file if there is a reason, and then also those of its copies. */
@@ -232,15 +252,26 @@ public final class FileTextLoader {
     };
   }
 
+  /** Requests what decides on a file, and returns its reason to be private once that is read. */
+  private Function<ShownFile.Texts, Optional<String>> privacyOf(RemotePath path) {
+    if (!hints.makesPrivate() && !hidden.isInClosedDirectory(path)) {
+      closed.put(path.parent(), true);
+    }
+    return file -> whyPrivate(path, file);
+  }
+
   private Optional<String> whyPrivate(RemotePath path, ShownFile.Texts file) {
-    if (file.isPrivate() || hints.makesPrivate()) {
+    if (file.isPrivate()
+        || hints.makesPrivate()
+        || hidden.isInClosedDirectory(path)
+        || closed.getOrDefault(path.parent(), true)) {
       return Optional.of("other users cannot read it");
     }
     return whyPrivateText(file).or(() -> Optional.of(HIDDEN).filter(_ -> hidden.contains(path)));
   }
 
   private Optional<String> whyPrivateSource(RemotePath source) {
-    return text(source).map(HostText::isPrivate).orElse(true)
+    return text(source).map(HostText::isPrivate).orElse(true) || hidden.isInClosedDirectory(source)
         ? Optional.of("other users cannot read its source")
         : Optional.of(HIDDEN).filter(_ -> hidden.contains(source));
   }
@@ -318,16 +349,27 @@ public final class FileTextLoader {
 
   private void read() {
     List<RemotePath> paths = texts.keySet().stream().sorted().toList();
+    List<RemotePath> directories = closed.keySet().stream().sorted().toList();
     Probe<List<Exec>> all =
         new Probe<>(
-            paths.stream().map(path -> HostText.question(path.value(), MAX_BYTES + 1)).toList(),
+            Stream.concat(
+                    paths.stream().map(path -> HostText.question(path.value(), MAX_BYTES + 1)),
+                    directories.stream().map(HostText::modesOf))
+                .toList(),
             Reading::of);
-    if (!paths.isEmpty()
+    if (!all.questions().isEmpty()
         && session.query(Cause.FILE_CONTENTS, call.runAs(), all)
             instanceof Reading.Observed<List<Exec>>(var answers)) {
       for (int i = 0; i < paths.size(); i++) {
         if (answers.get(i) instanceof Exec.Exited answer && answer.succeeded()) {
           texts.put(paths.get(i), parse(answer.stdout().toArray()));
+        }
+      }
+      for (int i = 0; i < directories.size(); i++) {
+        if (answers.get(paths.size() + i) instanceof Exec.Exited answer && answer.succeeded()) {
+          closed.put(
+              directories.get(i),
+              HostText.isClosed(answer.stdout().text(), session, call.instance().playbook()));
         }
       }
     }
@@ -336,6 +378,6 @@ public final class FileTextLoader {
   private Optional<HostText> parse(byte[] answer) {
     return answer.length == 0
         ? Optional.of(HostText.EMPTY)
-        : HostText.parse(answer, session, call.instance().play().place().source().name());
+        : HostText.parse(answer, session, call.instance().playbook());
   }
 }

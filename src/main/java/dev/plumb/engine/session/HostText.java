@@ -3,7 +3,10 @@ package dev.plumb.engine.session;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Target;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.RemotePath;
 import java.io.File;
 import java.io.IOException;
 import java.util.Optional;
@@ -18,6 +21,7 @@ public record HostText(Bytes bytes, boolean isPrivate) {
   static final HostText EMPTY = new HostText(Bytes.EMPTY, false);
 
   private static final ShellScript TEXT = ShellScript.of(HostText.class, "file-text.sh");
+  private static final ShellScript MODES = ShellScript.of(HostText.class, "directory-modes.sh");
 
   /** Returns the command that reads a file. It follows no link that another user has planted. */
   public static Command question(String path, int maxBytes) {
@@ -39,14 +43,52 @@ public record HostText(Bytes bytes, boolean isPrivate) {
     if (end == answer.length || slash < 1) {
       return Optional.empty();
     }
-    String[] modes = head.substring(0, slash).strip().split("\n", -1);
-    boolean isPrivate = !modes[0].matches("\\d*[4-7]");
-    String directory = head.substring(slash);
-    for (int i = 1; i < modes.length && !isPrivate; i++) {
-      isPrivate = !modes[i].matches("\\d*[1357]") && !hasProject(directory, session, playbook);
+    int next = head.indexOf('\n') + 1;
+    boolean isPrivate =
+        !head.substring(0, next).matches("\\d*[4-7]\n")
+            || isClosed(head.substring(next), session, playbook);
+    return Optional.of(new HostText(Bytes.of(answer, end + 1, answer.length), isPrivate));
+  }
+
+  /** Returns the probe of whether a file exists that other users cannot read. */
+  public static Probe<Boolean> privacyOf(RemotePath file, HostSession session, String playbook) {
+    return Probe.of(
+        question(file.value(), 0),
+        ended ->
+            Reading.of(
+                parse(ended.stdout().toArray(), session, playbook)
+                    .filter(HostText::isPrivate)
+                    .isPresent()));
+  }
+
+  /** Returns the command for {@link #isClosed}. The directory can be missing. */
+  static Command modesOf(RemotePath directory) {
+    return MODES.command(directory.value());
+  }
+
+  /**
+   * Returns whether other users cannot enter a directory.
+   *
+   * @param answer its mode and the modes above it, a line each, and then its path
+   */
+  static boolean isClosed(String answer, HostSession session, String playbook) {
+    int slash = answer.indexOf('/');
+    if (slash < 0) {
+      return true;
+    }
+    String directory = answer.substring(slash);
+    for (String mode : answer.substring(0, slash).lines().toList()) {
+      if (closes(mode, directory, session, playbook)) {
+        return true;
+      }
       directory = directory.substring(0, Math.max(0, directory.lastIndexOf('/')));
     }
-    return Optional.of(new HostText(Bytes.of(answer, end + 1, answer.length), isPrivate));
+    return false;
+  }
+
+  /** Returns whether an octal mode keeps other users out of a directory. */
+  static boolean closes(String mode, String directory, HostSession session, String playbook) {
+    return !mode.matches("\\d*[1357]") && !hasProject(directory, session, playbook);
   }
 
   /** A directory around the project itself, such as a home, hides nothing from its readers. */

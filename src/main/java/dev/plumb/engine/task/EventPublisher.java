@@ -9,6 +9,7 @@ import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
+import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.PrintedCommands;
 import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.ResultScope;
@@ -54,7 +55,7 @@ import java.util.stream.Collectors;
  */
 public final class EventPublisher {
 
-  static final String HIDDEN = "(hidden by no_log)";
+  static final String HIDDEN = TaskResult.HIDDEN;
   private static final int MAX_LABEL_LENGTH = 80;
   private static final int MAX_SUBJECT_LENGTH = 200;
   private static final String DIGEST = "sha256:";
@@ -221,7 +222,7 @@ public final class EventPublisher {
   }
 
   TaskEvents taskEvents(
-      TaskInstance instance, String task, HostRun host, List<String> includeItems) {
+      TaskInstance instance, String task, HostRun host, List<IncludeItems.Label> includeItems) {
     instance.task().location().role().ifPresent(role -> redaction.registerName(role.name()));
     redaction.registerName(instance.task().location().place().source().name());
     return new TaskEvents(instance, task, host, includeItems, clock.instant());
@@ -240,7 +241,7 @@ public final class EventPublisher {
 
     private Optional<ModuleCall<?, ?>> possibleCall = Optional.empty();
 
-    private final List<String> includeItems;
+    private final List<IncludeItems.Label> includeItems;
 
     // What is known of an item that has no call, or no certain changes.
     private Optional<HostName> writtenDelegate = Optional.empty();
@@ -257,7 +258,7 @@ public final class EventPublisher {
         TaskInstance instance,
         String task,
         HostRun host,
-        List<String> includeItems,
+        List<IncludeItems.Label> includeItems,
         Instant began) {
       this.includeItems = includeItems;
 
@@ -404,7 +405,8 @@ public final class EventPublisher {
           call.map(ModuleCall::delegate)
               .orElse(writtenDelegate)
               .filter(other -> !other.equals(host.name())),
-          includeItems.stream().map(item -> isHidden ? HIDDEN : label(item)).toList(),
+          includeItems.stream().map(item -> isHidden ? HIDDEN : label(item.forScripts())).toList(),
+          includeItems.stream().map(item -> isHidden ? HIDDEN : label(item.name())).toList(),
           hasSubject
               ? call.map(TaskSubject::of).orElse(writtenSubject).map(this::subject)
               : Optional.empty());
@@ -529,7 +531,9 @@ public final class EventPublisher {
               .lastApplied(change)
               .map(by -> by.map(text -> Redaction.withoutControls(redaction.apply(text)))),
           words(change, hidden, secret),
-          applied.modified(change).map(Instant::toString));
+          applied.modified(change).map(Instant::toString),
+          applied.isPrivate(change)
+              || (hidden && change.file().isPresent() && applied.origin(change) == Origin.DRIFT));
     }
 
     private TaskResult.PropertyChange.Wording words(Change change, boolean hidden, boolean secret) {

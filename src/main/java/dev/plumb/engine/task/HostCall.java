@@ -175,6 +175,7 @@ record HostCall<S extends Record, T>(
   List<Change> shown(List<Change> changes, T state) {
     List<Change> described =
         ShowsVersions.of(module, call.spec(), state, changes, session().pendingChanges());
+    FileTextLoader.noteModes(changes, call, session(), hiddenFiles());
     if (!task.context().mode().diffs(call.instance())) {
       if (!changes.isEmpty() && !call.instance().task().inherited().options().diff().orElse(true)) {
         hiddenFiles().add(call);

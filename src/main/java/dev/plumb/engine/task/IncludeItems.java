@@ -14,11 +14,21 @@ import java.util.stream.Stream;
 /** Names the items of the looped includes around a task. */
 final class IncludeItems {
 
+  /**
+   * @param name for people, whose reports go into pull requests
+   * @param forScripts the whole item, unless it may be private
+   */
+  record Label(String name, String forScripts) {
+    Label(String both) {
+      this(both, both);
+    }
+  }
+
   private IncludeItems() {}
 
   /** Returns their labels, outermost first. */
-  static List<String> of(TaskOnHost on) {
-    List<String> labels = new ArrayList<>();
+  static List<Label> of(TaskOnHost on) {
+    List<Label> labels = new ArrayList<>();
     TaskInstance inner = on.instance();
     while (!inner.outerVars().isEmpty() && inner.includedBy().isPresent()) {
       TaskInstance include = inner.includedBy().get();
@@ -35,21 +45,25 @@ final class IncludeItems {
     return labels;
   }
 
-  private static Optional<String> label(
+  private static Optional<Label> label(
       TaskOnHost on, TaskInstance include, Loop loop, Map<String, Value> vars, int index) {
     Optional<Value> noLog = include.task().inherited().noLog();
     if (noLog.isPresent()
         && preview(on, include, noLog.get(), vars)
             .filter(value -> value.toString().matches("(?i)false|no|off|0"))
             .isEmpty()) {
-      return Optional.of(EventPublisher.HIDDEN);
+      return Optional.of(new Label(EventPublisher.HIDDEN));
     }
     // A label often exists to keep the item out of reports, so the item never stands in for it.
-    return loop.label()
-        .map(label -> preview(on, include, label, vars))
-        .orElseGet(
-            () -> Optional.ofNullable(vars.get(loop.itemVar())).map(item -> name(item, index)))
-        .map(Value::toString);
+    if (loop.label().isPresent()) {
+      return preview(on, include, loop.label().get(), vars).map(text -> new Label(text.toString()));
+    }
+    return Optional.ofNullable(vars.get(loop.itemVar()))
+        .map(
+            item -> {
+              String name = name(item, index).toString();
+              return new Label(name, include.includesNoLog() ? name : item.toString());
+            });
   }
 
   /** The other values of an item may be meant only for an inner task with {@code no_log}. */
@@ -60,7 +74,9 @@ final class IncludeItems {
       names =
           (isPair
                   ? Stream.of("key")
-                  : Stream.concat(Stream.of("name"), SubjectArguments.NAMES.stream()))
+                  : Stream.concat(
+                      Stream.of("name", "domain", "server_name", "hostname"),
+                      SubjectArguments.NAMES.stream()))
               .flatMap(key -> entries.get(key).stream());
     }
     return names

@@ -48,6 +48,9 @@ public final class DriftAdvice implements EventSink {
   private boolean hidesAdditions;
   private final Set<HostName> withHiddenDrift = new HashSet<>();
 
+  /** The hosts with drift that an adoption without names would refuse. */
+  private final Set<HostName> withPrivateDrift = new HashSet<>();
+
   public DriftAdvice(Commands commands) {
     this.commands = commands;
   }
@@ -62,6 +65,9 @@ public final class DriftAdvice implements EventSink {
       hasAdditions |= result.task().equals(Leftover.REMOVABLE_TASK);
       hasKeptAdditions |= result.task().equals(Leftover.KEPT_TASK);
       hasChanges |= !isAddition(result);
+      if (result.differences().stream().anyMatch(TaskResult.PropertyChange::isPrivate)) {
+        withPrivateDrift.add(result.host());
+      }
     } else if (!isItem && result.isFailure()) {
       hideTheRest();
     }
@@ -108,6 +114,7 @@ public final class DriftAdvice implements EventSink {
     Optional<String> adoption =
         commands
             .adopt(plays.firstKey(), plays.firstEntry().getValue())
+            .filter(_ -> !withPrivateDrift.contains(plays.firstKey()))
             .filter(_ -> !ended.interrupted() && !withHiddenDrift.contains(plays.firstKey()));
     lines.add(
         "To keep it, and edit the project instead"

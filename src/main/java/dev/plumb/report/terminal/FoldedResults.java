@@ -69,7 +69,7 @@ final class FoldedResults {
         ofTask.stream().flatMap(each -> each.scope().subject().stream()).distinct().toList();
     List<String> inclusions =
         ofTask.stream()
-            .map(each -> String.join(" / ", each.scope().includeItems()))
+            .map(each -> String.join(" / ", each.scope().includeNames()))
             .filter(each -> !each.isEmpty())
             .distinct()
             .toList();

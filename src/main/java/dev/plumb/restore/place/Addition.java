@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param age since the last change of its path or its source
  * @param size the bytes of a file
  * @param target the file that a link leads to; else empty
+ * @param isPrivate whether its own mode keeps other users from reading it
  */
 public record Addition(
     Thing thing,
@@ -29,7 +30,8 @@ public record Addition(
     Duration age,
     Addition.Need need,
     long size,
-    String target) {
+    String target,
+    boolean isPrivate) {
 
   /** Creates an entry of a list. */
   Addition(
@@ -40,7 +42,7 @@ public record Addition(
       String owner,
       Duration age,
       Addition.Need need) {
-    this(thing, ids, source, "", text, owner, age, need, 0, "");
+    this(thing, ids, source, "", text, owner, age, need, 0, "", false);
   }
 
   static final String KEY = "authorized key";

@@ -209,7 +209,8 @@ public record Census(
     String[] fields = record.substring(0, at).split(" ", 4);
     String below = record.substring(at + 2);
     String path = directory + below;
-    String type = new FileState(Integer.parseInt(fields[0], 16), "", "", "", "").type();
+    int mode = Integer.parseInt(fields[0], 16);
+    String type = new FileState(mode, "", "", "", "").type();
     List<String> names =
         Stream.of(path, physical + below)
             .flatMap(name -> Stream.of(name, COPY.matcher(name).replaceFirst("")))
@@ -236,7 +237,8 @@ public record Census(
         access.age(fields[1]),
         isKnown ? Addition.Need.KNOWN : access.needOfRules(path),
         type.equals("file") ? Long.parseLong(fields[2]) : 0,
-        targets.containsKey(below) ? PathThings.target(path, targets.get(below)) : "");
+        targets.containsKey(below) ? PathThings.target(path, targets.get(below)) : "",
+        type.equals("file") && (mode & 04) == 0);
   }
 
   /** Returns the states of the unit of a file, unless a package has a unit of that name too. */

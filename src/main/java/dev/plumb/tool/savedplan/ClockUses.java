@@ -2,8 +2,10 @@ package dev.plumb.tool.savedplan;
 
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.value.Value;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +42,11 @@ final class ClockUses {
   synchronized void addKnown(TaskInstance instance) {
     Task task = instance.task();
     if (task.has(ModuleTrait.SETS_VARIABLES) && !instance.potential().computesNames()) {
-      setters.put(task.location().place(), Set.copyOf(instance.potential().namedVariables()));
+      Set<String> names = new HashSet<>(instance.potential().namedVariables());
+      if (task.args() instanceof Value.Entries args && args.get("cacheable").isPresent()) {
+        names.add(HostVars.FACTS);
+      }
+      setters.put(task.location().place(), names);
     } else if (!task.has(ModuleTrait.PRINTS_MESSAGE) || task.register().isPresent()) {
       known.add(task.location().place());
     }

@@ -11,6 +11,7 @@ import dev.plumb.value.Secret;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,17 +87,18 @@ final class PlanOfOtherVersion {
   private final Map<String, List<Reported>> reportedThen;
   private final Map<String, List<Reported>> reportedNow;
   private final Map<String, List<String>> namesByArguments = new HashMap<>();
+  private final Map<PlanRecorder.Result, String> digestsNow = new IdentityHashMap<>();
 
   PlanOfOtherVersion(PlanFile plan, PlanRecorder now) {
     this.plan = plan;
     this.now = now;
     this.results = now.results();
+    Map<String, String> digests = now.digests();
+    results.forEach((name, result) -> digestsNow.put(result, digests.getOrDefault(name, "")));
     plan.declarations()
         .forEach(
             (name, digest) ->
-                namesByArguments
-                    .computeIfAbsent(digest, _ -> new ArrayList<>())
-                    .add(name.replaceFirst(", run \\d+$", "")));
+                namesByArguments.computeIfAbsent(digest, _ -> new ArrayList<>()).add(name));
     this.reportedThen = byName(rows(plan));
     this.reportedNow =
         byName(
@@ -175,7 +177,13 @@ final class PlanOfOtherVersion {
                 result,
                 reportedThen.getOrDefault(row, List.of()),
                 reportedNow.getOrDefault(row, List.of()));
-    if (!sameChanges) {
+    // The versions that kept no values had other commands, so their words have to suffice.
+    boolean isProven =
+        wasUnknown
+            || plan.values().isEmpty()
+            || reportedThen.getOrDefault(row, List.of()).stream()
+                .anyMatch(then -> proves(then, result));
+    if (!sameChanges || !isProven) {
       return Verdict.DIFFERENT;
     }
     Optional<String> declared = Optional.ofNullable(plan.declarations().get(name));
@@ -191,14 +199,61 @@ final class PlanOfOtherVersion {
 
   /** Returns whether the plan has shown a result to its reviewer, among any others. */
   boolean shows(PlanRecorder.Result result) {
-    Reported reported = Reported.of(result.reported());
     return namesByArguments.getOrDefault(result.declaration().orElse(""), List.of()).stream()
-        .filter(name -> MaskedNames.match(name, PlanRecorder.name(result.reported())))
-        .flatMap(name -> reportedThen.getOrDefault(name, List.of()).stream())
-        .anyMatch(
-            then ->
-                (then.status() == Status.UNKNOWN && then.changes().isEmpty())
-                    || isSame(result, List.of(then), List.of(reported)));
+        .anyMatch(name -> shows(name, result));
+  }
+
+  private boolean shows(String name, PlanRecorder.Result result) {
+    String row = name.replaceFirst(", run \\d+$", "");
+    boolean hasDigest = digestsNow.getOrDefault(result, "").equals(plan.digests().get(name));
+    return MaskedNames.match(row, PlanRecorder.name(result.reported()))
+        && reportedThen.getOrDefault(row, List.of()).stream()
+            .anyMatch(
+                then ->
+                    hasDigest
+                        || (then.status() == Status.UNKNOWN && then.changes().isEmpty())
+                        || (isSame(result, List.of(then), List.of(Reported.of(result.reported())))
+                            && proves(then, result)));
+  }
+
+  /**
+   * Returns whether words that match leave no room for another change. A mask matches anything, so
+   * it can stand only for what the arguments determine.
+   */
+  private boolean proves(Reported then, PlanRecorder.Result result) {
+    if (result.reported().status() == Status.UNKNOWN) {
+      return true;
+    }
+    List<Change> changes =
+        result.changes().stream()
+            .filter(change -> !Housekeeping.hasProperty(change.property()))
+            .toList();
+    return changes.size() == then.changes().size()
+        && IntStream.range(0, changes.size())
+            .allMatch(
+                i ->
+                    provesOld(then.changes().get(i).get(1), changes.get(i))
+                        && provesNew(
+                            then.changes().get(i).get(2), changes.get(i), result.reported()));
+  }
+
+  /** Where nothing exists, nothing is overwritten. Later versions prove that by their digests. */
+  private boolean provesOld(String shown, Change change) {
+    return shown.equals(change.before())
+        || (plan.values().isEmpty() && isHidden(shown) && change.before().equals("absent"));
+  }
+
+  private boolean provesNew(String shown, Change change, TaskResult task) {
+    boolean comesFromHost =
+        change.after().startsWith("sha256:")
+            && (change.file().isEmpty() || task.module().endsWith("assemble"));
+    return shown.equals(change.after())
+        || (isHidden(shown) && !comesFromHost)
+        || assemblesPendingFiles(task);
+  }
+
+  private static boolean isHidden(String shown) {
+    return shown.contains(Secret.MASK) || shown.equals(TaskResult.HIDDEN);
   }
 
   /** A newer version may also be less certain of the same changes. */

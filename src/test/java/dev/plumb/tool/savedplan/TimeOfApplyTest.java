@@ -92,4 +92,15 @@ class TimeOfApplyTest {
 
     assertThat(Instant.parse(project.read("out"))).isBefore(approved);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ansible_facts.release", "ansible_facts['release']"})
+  void keepsATimeThatItShowsThroughAFact(String fact) throws IOException {
+    Instant approved =
+        planAndApply(
+            "- set_fact: {release: '%s', cacheable: true}\n".formatted(NOW)
+                + "- copy: {dest: DIR/out, content: \"{{ %s }}\"}".formatted(fact));
+
+    assertThat(Instant.parse(project.read("out"))).isBefore(approved);
+  }
 }
