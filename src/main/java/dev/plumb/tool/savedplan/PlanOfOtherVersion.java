@@ -87,7 +87,7 @@ final class PlanOfOtherVersion {
   private final Map<String, List<Reported>> reportedThen;
   private final Map<String, List<Reported>> reportedNow;
   private final Map<String, List<String>> namesByArguments = new HashMap<>();
-  private final Map<PlanRecorder.Result, String> digestsNow = new IdentityHashMap<>();
+  private final IdentityHashMap<PlanRecorder.Result, String> digestsNow = new IdentityHashMap<>();
 
   PlanOfOtherVersion(PlanFile plan, PlanRecorder now) {
     this.plan = plan;
