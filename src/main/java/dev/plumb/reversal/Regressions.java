@@ -55,13 +55,12 @@ final class Regressions {
     UNKNOWN
   }
 
-  private final EngineRun run;
   private final TaskContext context;
   private final Map<HostRun, Regression> found = new ConcurrentHashMap<>();
   private Optional<EngineRun> preflight = Optional.empty();
 
   Regressions(EngineRun run) {
-    this.run = run;
+
     this.context = run.shared().tasks();
   }
 

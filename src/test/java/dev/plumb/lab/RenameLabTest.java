@@ -153,7 +153,7 @@ class RenameLabTest {
       strings = {
         "sleep 1d\\nRuntimeDirectory=renamed.shared",
         "touch /run/renamed.shared\\nType=oneshot\\nRemainAfterExit=yes\\nExecStop=rm /run/renamed.shared",
-        "sh -c 'trap \\\"rm /run/renamed.shared\\\" TERM; systemd-socket-activate -al /run/renamed.shared true'",
+        "sh -c 'trap \\\"rm /run/renamed.shared; exit 0\\\" TERM; systemd-socket-activate -al /run/renamed.shared true'",
         "sh -c 'sleep 8; touch /run/renamed.shared; exec systemd-socket-activate -al 8477 true'"
       })
   void leavesASuccessorAllThatItSharesWithTheFormerUnit(String program) throws IOException {
