@@ -210,6 +210,15 @@ record Collisions(EarlyRemoval removal, List<Rename> renames, Duration settle)
       each.spared.addAll(each.running());
       each.spared.removeAll(dead);
     }
+    List<Rename> units = suspects.stream().filter(each -> each.replacement.hasUnit()).toList();
+    // Such a release has failed by itself, and the former one has the traffic.
+    if (!units.isEmpty()
+        && units.stream()
+            .allMatch(
+                each ->
+                    each.watch.haveOwnPorts(dead.stream().filter(each.units::contains).toList()))) {
+      return false;
+    }
     return removal.remove(
         suspects,
         renames.stream().filter(each -> !each.isGone && !suspects.contains(each)).toList(),

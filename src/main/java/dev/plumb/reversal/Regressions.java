@@ -129,7 +129,7 @@ final class Regressions {
                     new Regression(
                         test.instance(),
                         isSame || (server == Server.UNKNOWN && mayWork),
-                        server == Server.OWN));
+                        server == Server.OWN && !mayWork));
   }
 
   Optional<Regression> of(HostRun host) {

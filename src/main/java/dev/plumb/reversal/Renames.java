@@ -95,15 +95,15 @@ final class Renames {
   }
 
   /**
-   * Returns whether a leftover has made way for a successor that is missing or has failed. An undo
-   * must not stop what a loop has gained beside that.
+   * Returns whether a successor has been tried, and is missing or has failed. An undo must not stop
+   * what a loop has gained beside that.
    */
   boolean lacksSuccessor(HostRun host) {
     return Stream.ofNullable(open.get(host.name()))
         .flatMap(each -> each.renames().stream())
         .anyMatch(
             each ->
-                each.removal.isPresent()
+                (each.removal.isPresent() || !each.suspects.isEmpty())
                     && isBroken(each, host)
                     && (each.isGone || each.running().isEmpty()));
   }

@@ -139,7 +139,7 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
   Set<String> rivals(Set<String> started, List<String> former, Duration settle) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     Set<String> held = holdings(former);
-    boolean mustListen = held.remove(LISTENS);
+    boolean mustListen = held.contains(LISTENS);
     Map<String, UnitProperties> first = new HashMap<>();
     Set<String> rivals = new TreeSet<>();
     for (Duration time = settle; ; time = INTERVAL) {
@@ -150,7 +150,7 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
         for (String unit : sight.running().stream().filter(replacement::hasSuccessor).toList()) {
           Set<String> own = holdings(List.of(unit));
           isStarting |= mustListen && unit.endsWith(".service") && !own.contains(LISTENS);
-          if (!Collections.disjoint(own, held)) {
+          if (share(own, held)) {
             rivals.add(unit);
           }
         }
@@ -162,6 +162,32 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
         return rivals;
       }
     }
+  }
+
+  /**
+   * Returns whether some successors are made to run beside the former units: these listen on a port
+   * that their settings name, and the successors have another number in its place.
+   */
+  boolean haveOwnPorts(List<String> successors) {
+    Set<String> former = holdings(replacement.formerUnits());
+    Set<String> own = holdings(successors);
+    Set<String> ports = values(former, "port ");
+    ports.retainAll(values(former, "number "));
+    return !ports.isEmpty()
+        && Collections.disjoint(ports, values(own, "number "))
+        && !values(former, "number ").containsAll(values(own, "number "))
+        && !share(own, former);
+  }
+
+  private static boolean share(Set<String> one, Set<String> other) {
+    return !Collections.disjoint(values(one, "holds "), values(other, "holds "));
+  }
+
+  private static Set<String> values(Set<String> lines, String key) {
+    return lines.stream()
+        .filter(line -> line.startsWith(key))
+        .map(line -> line.substring(key.length()))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /**
@@ -188,6 +214,12 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
     return ask("look", paths).equals(Reading.of(""));
   }
 
+  /** The service of a timer ends, and so did the former one. */
+  private boolean isMeantToRun(String unit) {
+    return replacement.formerUnits().stream()
+        .anyMatch(former -> former.endsWith(unit.replaceFirst(".*\\.", ".")));
+  }
+
   private Sight read(List<String> lines, Map<String, UnitProperties> first) {
     Sight sight =
         new Sight(!lines.contains("absent"), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
@@ -201,7 +233,9 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
       if (unit.hasFailed()) {
         sight.failed().add(name);
       } else if (!first.computeIfAbsent(name, _ -> unit).restarts().equals(unit.restarts())
-          || (unit.all().contains("ActiveState=inactive") && replacement.hasSuccessor(name))) {
+          || (unit.all().contains("ActiveState=inactive")
+              && replacement.hasSuccessor(name)
+              && isMeantToRun(name))) {
         sight.ended().add(name);
       } else if (unit.all().contains("ActiveState=active")) {
         sight.running().add(name);

@@ -265,9 +265,10 @@ class SmokeTestUndoTest extends TeamFixture {
     sh(count + " | cmp - ~count");
   }
 
-  @Test
-  void putsTheChangesBackForALookUpThatNamesTheReleaseIfTheHostHasAnswered() {
-    declareDeploy(GREP + ", {shell: 'grep -q good ~mirror # ${v}', changed_when: false}");
+  @ParameterizedTest
+  @ValueSource(strings = {"grep -q good ~mirror # ${v}", "curl -fs URL/mirror"})
+  void putsTheChangesBackForALookUpIfTheHostHasAnswered(String lookUp) {
+    declareDeploy(GREP + ", {shell: '" + lookUp + "', changed_when: false}");
     deploy(0, "good");
     sh("rm ~mirror");
 

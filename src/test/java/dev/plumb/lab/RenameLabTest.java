@@ -187,4 +187,30 @@ class RenameLabTest {
 
     assertThat(on("cat /run/renamed.v")).isEqualTo("10-first");
   }
+
+  @Test
+  void neverStopsTheLiveReleaseForOneThatCrashesOnItsOwnPort() throws IOException {
+    deployBlue(
+        "sh -c 'test ${v} = blue && exec systemd-socket-activate -al 848${v?length} true'", START);
+    String process = on("systemctl show -p MainPID renamed-blue");
+
+    deploy(3, "green --safe");
+
+    assertThat(on("systemctl show -p MainPID renamed-blue")).isEqualTo(process);
+  }
+
+  @Test
+  void runsTheJobOfARenamedTimerOnce() throws IOException {
+    deployBlue(
+        "sh -c 'echo ${v} >>/run/renamed.jobs'",
+        """
+        {name: timer, copy: {dest: '/etc/systemd/system/renamed-${v}.timer', content: "[Timer]\\nOnActiveSec=1d"}}, \
+        {systemd: {name: 'renamed-${v}.timer', state: started, daemon_reload: true}}, \
+        {systemd: {name: 'renamed-${v}', state: restarted}}\
+        """);
+
+    deploy(0, "green");
+
+    assertThat(on("cat /run/renamed.jobs; rm /run/renamed.jobs")).isEqualTo("blue\ngreen");
+  }
 }
