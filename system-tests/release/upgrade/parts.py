@@ -25,7 +25,8 @@ def tutorial(recording: Recording) -> None:
     inventory = json.dumps({"web": {"hosts": {"web1": LAB.variables("node0") | {"ansible_user": "deploy"}}}})
     # The role of `init` writes below ~, which is the account's real home directory whatever HOME is.
     recording.write("inventory/host_vars/localhost.yml", json.dumps({"hello_directory": str(recording.home / "plumb-hello")}))
-    file, command = r"```(?:yaml|ftl)\n# (\S+)\n(.*?)```\n", r"^(?:\$ |    (?=plumb ))([^#\n]*)"
+    # If the page types a printed command next, that runs once.
+    file, command = r"```(?:yaml|ftl)\n# (\S+)\n(.*?)```\n", r"^(?:\$ |    (?=plumb )(?![^\n]*\n\$ ))([^#\n]*)"
     for name, text, line in re.findall(f"{file}|{command}", page, re.DOTALL | re.MULTILINE):
         if name:
             recording.write(name, inventory if name == "inventory/hosts.yml" else text)
