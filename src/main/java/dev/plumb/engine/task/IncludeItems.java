@@ -75,8 +75,7 @@ final class IncludeItems {
           (isPair
                   ? Stream.of("key")
                   : Stream.concat(
-                      Stream.of("name", "domain", "server_name", "hostname"),
-                      SubjectArguments.NAMES.stream()))
+                      Stream.of("name", "domain", "server_name"), SubjectArguments.NAMES.stream()))
               .flatMap(key -> entries.get(key).stream());
     }
     return names
