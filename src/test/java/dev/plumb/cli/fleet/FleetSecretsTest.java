@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,8 @@ class FleetSecretsTest {
   @Test
   void showsNoLinesOfAFileThatGitEncryptsOnAWorker() throws Exception {
     Needs.programs("git");
+    // In a closed directory, neither file would have lines.
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     TestFleet fleet = new TestFleet(folder);
     try {
       fleet.write(".gitattributes", "relay filter=git-crypt\n");
