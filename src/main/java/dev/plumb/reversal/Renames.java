@@ -220,7 +220,8 @@ final class Renames {
                   host.name(),
                   names(removed),
                   NotUndone.command(
-                      List.of(new NotUndone(host.name(), "", context.undo().run().id())))));
+                          List.of(new NotUndone(host.name(), "", context.undo().run().id())))
+                      .orElseThrow()));
     }
   }
 

@@ -326,4 +326,13 @@ class RenameTest extends TeamFixture {
 
     assertThat(plumb(3, "apply site.yml --prune")).contains("~d/shop was still on one");
   }
+
+  @Test
+  void printsTheUndoIfItCannotTakeARenameBack() {
+    apply(site("shop"));
+    declare(site("store"), "meta: flush_handlers", "shell: 'touch ~d/other; false'");
+
+    assertThat(plumb(3, "apply site.yml --prune"))
+        .containsPattern("take the whole run back:\n +plumb undo [\\d-]+ --partial --limit one\n");
+  }
 }
