@@ -9,6 +9,8 @@ make_host() {
   mkdir -p "$new"/{upper,work,root,docker,apt}
   echo "${base_dir##*/}" >"$new/base"
   link_packages "$cache_dir/apt" "$new/apt"
+  # Set by lab/layer.
+  [[ -z ${PLUMB_LAB_LAYER-} ]] || ln -s "$PLUMB_LAB_LAYER" "$new/state"
 
   local upper=$new/upper
   mkdir -p "$upper"/etc/{ssh,systemd/network}

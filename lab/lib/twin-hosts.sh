@@ -30,7 +30,7 @@ make_twins() {
   index=0
   while IFS=$'\t' read -r _ _ users _; do
     # shellcheck disable=SC2086 # a word for each user
-    on_twin "${hosts[index]}" sh -s "$(first_login_id "$index")" $users <"$here/twin-logins"
+    on_console "${hosts[index]}" sh -s "$(first_login_id "$index")" $users <"$here/twin-logins"
     index=$((index + 1))
   done <"$shared/twins"
 }

@@ -174,16 +174,12 @@ drop_states() { # STATE, which counts as the newest
 }
 
 make_state() { # STATE COMMIT REVISION
-  local state=$1 host
+  local state=$1
   rm -rf "$state"
   make_twins
   [[ -z $preparation ]] || run_preparation
   run_base base-apply "$2" "$3"
-  shut_twins_down
-  for host in "${twin_hosts[@]}"; do
-    mkdir -p "$state/$host"
-    mv "$lab_dir/hosts/$host"/{upper,docker,containerd} "$state/$host"
-  done
+  keep_disks "$state" "${twin_hosts[@]}"
   if [[ ! -e $shared/notes ]]; then
     boot_state "$state"
     run_base base-test "$2" "$3"
@@ -194,18 +190,8 @@ make_state() { # STATE COMMIT REVISION
   [[ -e $shared/notes || -s $shared/unprepared ]] || touch "$state/complete"
 }
 
-# The state is one more read-only layer of each host, so nothing of it is copied.
 boot_state() { # STATE
-  local host dir
-  remove_hosts
-  for host in "${twin_hosts[@]}"; do
-    dir=$lab_dir/hosts/$host
-    mkdir -p "$dir"/{upper,work,root,docker}
-    echo "${base_dir##*/}" >"$dir/base"
-    ln -s "$1/$host/upper" "$dir/state"
-    copy_contents "$1/$host/docker" "$dir/docker"
-    link_packages "$cache_dir/apt" "$dir/apt"
-  done
+  replace_hosts_with "$1" "${twin_hosts[@]}"
   start_twins
 }
 
@@ -217,7 +203,7 @@ start_twins() {
     disown
   done
   for host in "${twin_hosts[@]}"; do
-    until [[ $(on_twin "$host" timeout 20 systemctl is-system-running --wait 2>/dev/null) =~ ^(running|degraded)$ ]] || ((SECONDS >= deadline)); do
+    until [[ $(on_console "$host" timeout 20 systemctl is-system-running --wait 2>/dev/null) =~ ^(running|degraded)$ ]] || ((SECONDS >= deadline)); do
       if [[ $(host_state "$host") != running ]]; then
         tail -n 15 "$lab_dir/hosts/$host/log"
         fail "$exit_unreachable" "a twin did not come up"
@@ -225,34 +211,6 @@ start_twins() {
       sleep 0.2
     done
   done
-}
-
-# Databases must find their files closed.
-shut_twins_down() {
-  local host deadline=$((SECONDS + 120))
-  for host in "${twin_hosts[@]}"; do
-    on_twin "$host" systemctl poweroff --no-block || true
-  done
-  for host in "${twin_hosts[@]}"; do
-    while [[ $(host_state "$host") == running ]] && ((SECONDS < deadline)); do
-      sleep 0.1
-    done
-    power_off "$host"
-  done
-  end_processes
-}
-
-on_twin() { # HOST COMMAND...
-  local process
-  for process in $(cgroup_processes "$1/host"); do
-    # Before its first process is systemd, it may still have the root directory of this machine.
-    if [[ $(cat "/proc/$process/comm" 2>/dev/null) == systemd ]] && grep -qsE '^NSpid:.*[[:space:]]1$' "/proc/$process/status" &&
-      [[ ! /proc/$process/root -ef / ]]; then
-      nsenter --target "$process" --mount --pid --net --uts --ipc --root --wd env -i PATH=/usr/sbin:/usr/bin "${@:2}" 6>&- 9>&-
-      return
-    fi
-  done
-  return 1
 }
 
 note_differences() { # COMMIT REVISION

@@ -12,6 +12,7 @@ failures=0
 export PLUMB_LAB_CLOSED=yes
 
 main() {
+  [[ ${1-} != --list ]] || { printf '%s\n' "${all[@]}" && exit; }
   ((EUID == 0)) || { echo "the lab needs root" >&2 && exit 5; }
   local name
   for name in "$@"; do
@@ -26,8 +27,7 @@ main() {
   "$lab" up >"$dir/out" 2>&1 || { cat "$dir/out" && exit 1; }
   load_number
 
-  [[ -v defaults ]] || local defaults=("${all[@]}")
-  (($#)) || set -- "${defaults[@]}"
+  (($#)) || set -- "${all[@]}"
   local started
   for name in "$@"; do
     ! declare -F before_part >/dev/null || before_part "$name"
@@ -143,6 +143,16 @@ on() {
 
 reset_lab() {
   "$lab" reset >/dev/null 2>"$dir/out" || { cat "$dir/out" && exit 1; }
+}
+
+# New hosts that have apt's lists and these packages.
+reset_lab_with() { # [--host HOST]... PACKAGE...
+  "$here/../lab/layer" packages "$@" >"$dir/out" 2>&1 || { cat "$dir/out" && exit 1; }
+}
+
+# Prints the third of three or more like inputs that PLUMB_TURN selects, or else all.
+in_turn() { # INPUT...
+  printf '%s\n' "$@" | awk -v turn="${PLUMB_TURN-}" -v count=$# 'turn == "" || count < 3 || (NR - 1) % 3 == turn'
 }
 
 cluster_is_there() {

@@ -98,6 +98,10 @@ class Lab:
         """Replaces these hosts, or all three, with new ones."""
         self._start("reset", hosts, release)
 
+    def reset_with(self, packages: Sequence[str], *hosts: str) -> None:
+        """As `reset`, but the hosts have apt's lists and these packages, from a kept layer."""
+        _output_of(self._run([str(ROOT / "lab/layer"), "packages", *(word for host in hosts for word in ("--host", host)), *packages]))
+
     def down(self) -> None:
         """Removes the lab with its keys and addresses. The base system stays."""
         self._lab("down", "--forget")

@@ -1,7 +1,18 @@
 """Types for the options that select seeds. New seeds are printed, so that a failure can be repeated."""
 
+import os
 import random
 import re
+from collections.abc import Iterable
+from typing import TypeVar
+
+Input = TypeVar("Input")
+
+
+def in_turn(inputs: Iterable[Input]) -> list[Input]:
+    """Returns the third of three or more like inputs that PLUMB_TURN selects, or else all."""
+    listed, turn = list(inputs), os.environ.get("PLUMB_TURN")
+    return listed[int(turn)::3] if turn and len(listed) >= 3 else listed
 
 
 def seed(text: str) -> int:
