@@ -21,14 +21,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Images and containers with the real docker, on an image of two programs and their libraries. */
-@OnTheLab
-@Order(LabHosts.ON_THE_CLUSTER)
+@OnTheLab(packages = {"docker.io", "busybox-static"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImagesLabTest {
 
@@ -179,7 +177,6 @@ class ImagesLabTest {
     folder = temporary;
     String root =
         """
-        - apt: {name: docker.io, update_cache: true, install_recommends: false}
         - service: {name: docker, state: started}
         - shell: |
             r=/srv/plumb-test-root

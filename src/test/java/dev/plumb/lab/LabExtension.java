@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Keeps the tests' lab up while tests need it. */
-final class LabExtension implements BeforeAllCallback, ExecutionCondition {
+/** Gives tests their hosts. With {@code -Dplumb.keep=true}, a class takes those that are up. */
+final class LabExtension implements BeforeAllCallback, BeforeEachCallback, ExecutionCondition {
 
   private static final Optional<String> OBSTACLE = obstacle();
 
@@ -57,24 +60,46 @@ final class LabExtension implements BeforeAllCallback, ExecutionCondition {
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    context
+    Lab lab = lab(context);
+    if (Boolean.getBoolean("plumb.keep")) {
+      LabHosts.lab("up", "--release", lab.release).endedWith(0);
+    } else if (!AnnotationSupport.isAnnotated(context.getTestClass(), NewHosts.class)) {
+      AnnotationSupport.findAnnotation(context.getTestClass(), OnTheLab.class)
+          .ifPresent(wanted -> lab.replaceHosts(wanted.hosts(), wanted.packages()));
+    }
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    AnnotationSupport.findAnnotation(context.getTestMethod(), NewHosts.class)
+        .or(() -> AnnotationSupport.findAnnotation(context.getTestClass(), NewHosts.class))
+        .ifPresent(wanted -> lab(context).replaceHosts(wanted.value(), wanted.packages()));
+  }
+
+  private static Lab lab(ExtensionContext context) {
+    return context
         .getRoot()
         .getStore(Namespace.create(LabExtension.class))
-        .getOrComputeIfAbsent(Lab.class, _ -> new Lab());
+        .getOrComputeIfAbsent(Lab.class, _ -> new Lab(), Lab.class);
   }
 
   /** The lab for the whole test run: made, and removed unless it was there before. */
   private static final class Lab implements AutoCloseable {
 
+    private static final File LOG = new File("target/" + LabHosts.NAME + "-down.log");
+
     private final Optional<Process> remover;
+    private final String release;
 
     Lab() {
       boolean wasThere = !LabHosts.status("state").equals("down");
       remover = wasThere ? Optional.empty() : Optional.of(startRemover());
       // A lab that is up keeps its release, unless the property names one.
-      String release =
-          System.getProperty("plumb.release", wasThere ? LabHosts.status("release") : "12");
-      LabHosts.lab("up", "--release", release).endedWith(0);
+      release = System.getProperty("plumb.release", wasThere ? LabHosts.status("release") : "12");
+    }
+
+    void replaceHosts(String[] hosts, String[] packages) {
+      LabHosts.replace(release, List.of(hosts), List.of(packages));
     }
 
     /** Starts a process that removes the lab when its input ends: also if this JVM is killed. */
@@ -87,7 +112,7 @@ final class LabExtension implements BeforeAllCallback, ExecutionCondition {
                 "cat; for _ in $(seq 60); do lab/lab --name \"$0\" down --forget && exit; sleep 2; done; exit 1",
                 LabHosts.NAME)
             .redirectErrorStream(true)
-            .redirectOutput(new File("target/lab-down.log"))
+            .redirectOutput(LOG)
             .start();
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -98,9 +123,7 @@ final class LabExtension implements BeforeAllCallback, ExecutionCondition {
     public void close() throws IOException {
       if (remover.isPresent()) {
         remover.get().getOutputStream().close();
-        assertThat(remover.get().onExit().join().exitValue())
-            .as("see target/lab-down.log")
-            .isZero();
+        assertThat(remover.get().onExit().join().exitValue()).as("see %s", LOG).isZero();
       }
     }
   }

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,15 +26,36 @@ import java.util.regex.Pattern;
  */
 public final class LabHosts {
 
-  static final String NAME =
-      Optional.ofNullable(System.getenv("PLUMB_TEST_LAB"))
-          .orElseGet(
-              () -> "test-%06x".formatted(Path.of("").toAbsolutePath().hashCode() & 0xff_ffff));
-
-  /** The order of a test class that uses the programs of the README's cluster, if that is up. */
-  public static final int ON_THE_CLUSTER = Integer.MAX_VALUE;
+  static final String NAME = name();
 
   private LabHosts() {}
+
+  /** Each JVM of a run has its own lab. */
+  private static String name() {
+    String ofCheckout = "test-%06x".formatted(Path.of("").toAbsolutePath().hashCode() & 0xff_ffff);
+    String name = System.getenv().getOrDefault("PLUMB_TEST_LAB", ofCheckout);
+    String fork = System.getProperty("plumb.fork", "-1");
+    return fork.equals("-1") ? name : name + fork;
+  }
+
+  /** Leaves the lab with only these hosts, all new. Packages come from a kept layer. */
+  static void replace(String release, List<String> hosts, List<String> packages) {
+    lab("down").endedWith(0);
+    if (!packages.isEmpty()) {
+      List<String> words = new ArrayList<>(List.of("packages", "--release", release));
+      hosts.forEach(host -> words.addAll(List.of("--host", host)));
+      words.addAll(packages);
+      if (packages.contains("docker.io") && !release.equals("12")) {
+        // Since Debian 13, docker.io only recommends its client.
+        words.add("docker-cli");
+      }
+      run(process(Path.of("lab/layer"), words.toArray(String[]::new))).endedWith(0);
+    } else if (hosts.size() == 3) {
+      lab("up", "--release", release).endedWith(0);
+    } else {
+      hosts.forEach(host -> lab("up", "--release", release, host).endedWith(0));
+    }
+  }
 
   /** The directory that holds the lab's {@code key} and {@code known_hosts}. */
   public static Path directory() {

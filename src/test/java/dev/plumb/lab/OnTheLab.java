@@ -8,12 +8,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test class that runs on the tests' lab: three real hosts, made before the first such
- * class and removed after the last, unless they were there before. Where no lab can be made, the
- * class is skipped with a message.
+ * Marks a test class that runs on the tests' lab. The class starts with new hosts, which its tests
+ * share unless it has {@link NewHosts}. Where no lab can be made, it is skipped with a message.
+ *
+ * <p>The gate runs the tests with the tag {@code gate}, and {@code system-tests/java} the others.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @Tag("lab")
 @ExtendWith(LabExtension.class)
-public @interface OnTheLab {}
+public @interface OnTheLab {
+
+  String[] hosts() default {"node0", "node1", "node2"};
+
+  /** As {@link NewHosts#packages}. */
+  String[] packages() default {};
+}

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * repair.
  */
 @OnTheLab
-@Order(LabHosts.ON_THE_CLUSTER - 1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReadmeClusterLabTest {
 
@@ -31,7 +30,6 @@ class ReadmeClusterLabTest {
 
   @BeforeAll
   static void bringUp() {
-    LabHosts.lab("reset").endedWith(0);
     plumb("up", "--lab").endedWith(0);
   }
 
