@@ -22,6 +22,8 @@ from typing import TypedDict
 ROOT = Path(__file__).resolve().parents[2]
 PLUMB = os.environ.get("PLUMB", str(ROOT / "plumb"))
 LABS = Path(os.environ.get("PLUMB_LAB_DIR", "/var/lib/plumb-lab"))
+# For the answers of Ansible and of the last release.
+KEPT = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "plumb-system-tests"
 BOOT_ID = "cat /proc/sys/kernel/random/boot_id"
 
 
@@ -53,6 +55,11 @@ class LabError(Exception):
 def chosen_name(default: str) -> str:
     """Returns the name of the lab that the runner or the user has chosen."""
     return os.environ.get("PLUMB_LAB") or default
+
+
+def absolute(path: str) -> Path:
+    """The type of an option that names a file."""
+    return Path(path).resolve()
 
 
 def base_system(release: int = 12) -> Path | None:

@@ -33,6 +33,9 @@ final class Linter {
           "system-tests",
           "templates");
 
+  private static final String MYPY_PATH =
+      "lab/stand-ins/lib:system-tests/lib:system-tests/projects:system-tests/engine/laws";
+
   private Linter() {}
 
   /**
@@ -82,7 +85,7 @@ final class Linter {
     List<String> command = new ArrayList<>(linter);
     files.forEach(file -> command.add(file.toString()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("MYPYPATH", "lab/stand-ins/lib:system-tests/lib");
+    builder.environment().put("MYPYPATH", MYPY_PATH);
     Process process;
     try {
       process = builder.start();

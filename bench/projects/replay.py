@@ -13,7 +13,7 @@ from checkout import BadList
 from sources import NAMES, Sources
 
 DATA = Path(__file__).with_name("replayed")
-MAX_LINES, MAX_COLUMNS = 30, 160
+MAX_COLUMNS = 160
 # The same base is the same commit, so its kept state serves a later run too.
 GIT = {f"GIT_{role}_{key}": value for role in ("AUTHOR", "COMMITTER")
        for key, value in (("NAME", "lab"), ("EMAIL", "lab@example.org"), ("DATE", "2026-01-01T00:00Z"))}

@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "lib"))
+sys.path.insert(0, str(HERE.parents[1] / "system-tests/lib"))
 from lab import Lab
 
 # Some tests name public addresses. Only the lab and Debian's packages stay reachable.
