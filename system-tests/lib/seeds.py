@@ -28,10 +28,16 @@ def seeds(text: str) -> list[int]:
     return [number for each in ranges for number in each]
 
 
+def seeds_in_turn(text: str) -> list[int]:
+    """A consecutive third, because generators select their variants by a seed's remainder."""
+    listed = seeds(text)
+    return [each for third in in_turn(range(3)) for each in listed[len(listed) * third // 3:len(listed) * (third + 1) // 3]] or listed
+
+
 def drawn(text: str) -> str:
-    """Replaces each "new:N" with a range."""
+    """Replaces each "new:N" with a range, which PLUMB_SEED can fix."""
     def draw(found: re.Match[str]) -> str:
-        first, count = random.randrange(10_000, 1_000_000), int(found[1])
+        first, count = random.Random(os.environ.get("PLUMB_SEED")).randrange(10_000, 1_000_000), int(found[1])
         chosen = str(first) if count == 1 else f"{first}-{first + count - 1}"
         print(f"# seeds for {found[0]}: {chosen}", flush=True)
         return chosen

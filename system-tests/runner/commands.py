@@ -1,46 +1,42 @@
 """The command line of system-tests/run."""
 
-import contextlib
-import math
+import argparse
 import os
-import re
+import shlex
 import signal
 import sys
-import time
-from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
-import ledger
-import listings
-import needs
-import schedule
-from runs import Result, Runner, expanded
-from suites import BadInput, Suite, read_suites
-from worktree import NoRepository
+from processes import Process, take_down
+from suites import BadInput, Job, Suites
+from tools import Tools
+from whole_run import WholeRun, lab_name
 
 USAGE = """\
-usage: system-tests/run                               lists the suites with their time and needs
-       system-tests/run SUITE [ARGUMENT...]           runs one; most suites take the names of their parts
-       system-tests/run due [--minutes N] [SUITE...]  runs those whose files have changed since they passed, the oldest first
-       system-tests/run due --list                    only prints them
-       system-tests/run quick [SUITE...]              runs a sample of each suite, or of these, in at most 25 minutes
+usage: system-tests/run                            lists the suites and their jobs
+       system-tests/run all [OPTION...] [NAME...]  runs the jobs that have not passed yet, or only those of these names
+       system-tests/run NAME                       runs a suite, a job, or the jobs of a script, with every input
+       system-tests/run SCRIPT ARGUMENT...         runs a script; most take the names of their parts
 
-Whole runs are recorded in system-tests/passed.txt.
-The suites reset the hosts of the lab that PLUMB_LAB names. Without it they get the lab "system-tests", which is removed afterwards.
-due removes either lab before and after each suite.
-Exit status: 0 none failed, 1 a suite failed, 5 bad input or the named suite lacks something. due and quick skip a suite that lacks something.
+options of all:
+  --every-input  run all seeds and moments, not a third
+  --keep-passed  do not repeat the jobs that passed before an edit
+  --labs N       run so many jobs at once (default: 3)
+
+Missing tools are installed, and plumb is built. Except with all, the variable PLUMB_LAB names a lab that stays up.
+Exit status: 0 everything ran and passed, 1 it did not, 5 bad input or a failed build, 130 interrupted.
 """
-OWN_LAB = "system-tests"
 FAILED, BAD_INPUT, INTERRUPTED = 1, 5, 130
 
 
 def main(top: Path, arguments: list[str]) -> int:
-    # A suite has its own session, so the runner must pass these on. nohup still works.
+    # A job has its own session, so the runner must pass these on. nohup still works.
     for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
         if number != signal.SIGHUP or signal.getsignal(number) != signal.SIG_IGN:
             signal.signal(number, signal.default_int_handler)
     try:
-        return _dispatch(Runner(top, read_suites(top)), arguments)
+        return 0 if _dispatch(top, Suites(top), arguments) else FAILED
     except BadInput as error:
         print(error, file=sys.stderr)
         return BAD_INPUT
@@ -48,117 +44,51 @@ def main(top: Path, arguments: list[str]) -> int:
         return INTERRUPTED
 
 
-def _dispatch(runner: Runner, arguments: list[str]) -> int:
-    owns_lab = not os.environ.get("PLUMB_LAB")
-    os.environ.update(PLUMB_LAB=os.environ.get("PLUMB_LAB") or OWN_LAB, PLUMB_LAB_CLOSED="yes")
+def _dispatch(top: Path, suites: Suites, arguments: list[str]) -> bool:
     match arguments:
         case []:
-            return _list(runner)
-        case ["-h" | "--help", *_] | ["due" | "quick", "-h" | "--help"]:
+            for suite, about in suites.about.items():
+                print(f"{suite}: {about}")
+                for job in suites.named(suite):
+                    print(f"  {job.name:28}{shlex.join([*map('='.join, job.settings.items()), job.script_name, *job.arguments])}")
+        case ["-h" | "--help", *_] | ["all", "-h" | "--help"]:
             print(USAGE, end="")
-            return 0
-        case ["due", "--list"]:
-            return _list_due(runner)
-    if jdk := needs.find_jdk(runner.top):
-        os.environ["JAVA_HOME"] = jdk
-    first, *rest = arguments
-    if first == "due":
-        return _due(runner, *_budget(rest))
-    chosen = _named(runner, rest if first == "quick" else [first])
+        case ["all", *words]:
+            return WholeRun(top, suites, _options(words)).run()
+        case [name]:
+            return _in_foreground(top, suites.named(name))
+        case [name, *words]:
+            return _in_foreground(top, [replace(suites.of_script(name)[0], name=name, settings={}, arguments=words)])
+    return True
+
+
+def _options(words: list[str]) -> argparse.Namespace:
+    parser = argparse.ArgumentParser("system-tests/run all", add_help=False)
+    parser.add_argument("names", nargs="*")
+    parser.add_argument("--every-input", action="store_true")
+    parser.add_argument("--keep-passed", action="store_true")
+    parser.add_argument("--labs", type=int, choices=range(1, 17), default=3, metavar="N")
     try:
-        return _summary({suite.name: runner.sample(suite) for suite in chosen}) if first == "quick" else _one(runner, chosen[0], rest)
-    finally:
-        if owns_lab:
-            runner.remove_lab(chosen)
+        return parser.parse_intermixed_args(words)
+    except SystemExit as error:
+        raise BadInput("For the options: system-tests/run --help") from error
 
 
-def _list(runner: Runner) -> int:
-    listings.print_suites(runner.top, runner.entries())
-    with contextlib.suppress(NoRepository):
-        listings.print_uncovered(runner.coverage().uncovered())
-    return 0
-
-
-def _list_due(runner: Runner) -> int:
-    try:
-        coverage = runner.coverage()
-    except NoRepository as error:
-        print(f"It is unknown which suites are due: {error}")
-        return 0
-    listings.print_due(schedule.due(runner.entries(), coverage), len(runner.suites))
-    listings.print_uncovered(coverage.uncovered())
-    return 0
-
-
-def _due(runner: Runner, seconds_left: float, names: list[str]) -> int:
-    chosen = _named(runner, names)
-    try:
-        due = schedule.due([entry for entry in runner.entries() if entry.suite in chosen], runner.coverage())
-    except NoRepository as error:
-        raise BadInput(f"due needs a git clone: {error}") from error
-    if not due:
-        print("None of these suites is due." if names else "No suite is due.")
-        return 0
-    if runner.variations:
-        print(f"due runs whole suites, so it ignores {', '.join(sorted(runner.variations))} in the environment.", flush=True)
-    results = {}
-    for entry in due:
-        started = time.monotonic()
-        results[entry.suite.name] = runner.due(entry, seconds_left)
-        # In whole seconds, so that a suite as long as the budget still fits after one that was skipped.
-        seconds_left -= int(time.monotonic() - started)
-    return _summary(results)
-
-
-def _one(runner: Runner, suite: Suite, arguments: list[str]) -> int:
-    if missing := needs.missing(runner.top, suite, "" if arguments else suite.arguments):
-        raise BadInput(f"The suite {suite.name} needs {', '.join(missing)}.")
-    if not arguments:
-        obstacle = _why_not_recorded(runner)
-        if not obstacle:
-            return _summary({suite.name: runner.whole(suite)})
-        print(f"This run is not recorded in {ledger.FILE}: {obstacle}", flush=True)
-    return 0 if runner.part(suite, arguments or expanded(suite.arguments)) else FAILED
-
-
-def _why_not_recorded(runner: Runner) -> str:
-    if runner.variations:
-        return f"the environment has {', '.join(sorted(runner.variations))}"
-    # An error in the ledger must show before a long run.
-    runner.ledger.read()
-    try:
-        runner.coverage()
-    except NoRepository as error:
-        return str(error)
-    return ""
-
-
-def _budget(arguments: list[str]) -> tuple[float, list[str]]:
-    """Returns the seconds of --minutes, and the other words."""
-    seconds, names, words = math.inf, [], iter(arguments)
-    for word in words:
-        option, _, value = word.partition("=")
-        if option == "--minutes":
-            value = value or next(words, "")
-            if not re.fullmatch(r"[1-9][0-9]{0,8}", value):
-                raise BadInput(f"--minutes must be a positive integer, but is '{value}'.")
-            seconds = int(value) * 60
-        elif word.startswith("-"):
-            raise BadInput(f"due takes either --list alone, or --minutes N and names of suites, but got {word}.")
-        else:
-            names.append(word)
-    return seconds, names
-
-
-def _named(runner: Runner, names: Sequence[str]) -> list[Suite]:
-    """Returns these suites, or all."""
-    if unknown := [name for name in names if name not in runner.suites]:
-        raise BadInput(f"There is no suite {unknown[0]}. There are: {', '.join(runner.suites)}.")
-    return [runner.suites[name] for name in names or runner.suites]
-
-
-def _summary(results: Mapping[str, Result]) -> int:
-    print()
-    for name, result in results.items():
-        print(f"{name:18} {result.text}")
-    return FAILED if any(result.failed for result in results.values()) else 0
+def _in_foreground(top: Path, jobs: list[Job]) -> bool:
+    tools, chosen = Tools(top, jobs, dict(os.environ)), os.environ.get("PLUMB_LAB")
+    lab, lines = chosen or lab_name(top, str(os.getpid())), []
+    for job in jobs:
+        if missing := tools.missing(job):
+            lines.append(f"NOT RUN {job.name}: it needs {missing}")
+            continue
+        print(f"== {job.name}", flush=True)
+        process, is_last = Process(job, tools, lab), True
+        try:
+            lines.append(f"{'FAILED' if process.child.wait() else 'passed':7} {job.name} after {process.seconds} s")
+            is_last = job is jobs[-1]
+        finally:
+            process.stop()
+            if not (is_last and chosen):
+                take_down(top, job, lab, forget=is_last or not job.lab)
+    print("", *lines, sep="\n")
+    return all(line.startswith("passed") for line in lines)

@@ -1,65 +1,61 @@
-"""Reads suites.toml."""
+"""Reads suites.toml, whose head describes the keys."""
 
 import shlex
-from dataclasses import MISSING, dataclass, field, fields
+from dataclasses import dataclass
+from itertools import takewhile
 from pathlib import Path
-from typing import Any, get_origin
 
 import tomllib
 
 FILE = "system-tests/suites.toml"
-QUICK_MINUTES = 25
+TYPES = {"about": str, "needs": list, "lab": str, "jobs": dict}
 
 
 class BadInput(Exception):
-    """An error in the command line or in a file of the runner."""
+    """An error in the command line, in suites.toml or in the build."""
 
 
 @dataclass(frozen=True)
-class Suite:
-    """An entry of suites.toml, which describes the fields."""
-
+class Job:
+    suite: str
     name: str
-    about: str
-    command: str
-    minutes: int
     needs: list[str]
-    covers: list[str]
-    arguments: str = ""
-    sample: str | None = None
-    settings: dict[str, str] = field(default_factory=dict)
-    seconds: int = 0
+    lab: str
+    settings: dict[str, str]
+    script: Path
+    arguments: list[str]
 
     @property
-    def script(self) -> str:
-        return shlex.split(self.command)[0]
+    def script_name(self) -> str:
+        return self.script.parent.name if self.script.name == "run" else self.script.name
 
 
-def read_suites(top: Path) -> dict[str, Suite]:
-    try:
-        entries = tomllib.loads((top / FILE).read_text())
-    except tomllib.TOMLDecodeError as error:
-        raise BadInput(f"{FILE}: {error}") from error
-    suites = {name: _suite(name, entry) for name, entry in entries.items()}
-    if sum(suite.seconds for suite in suites.values()) > QUICK_MINUTES * 60:
-        raise BadInput(f"{FILE}: The samples take more than {QUICK_MINUTES} minutes. Make one of them smaller.")
-    return suites
+class Suites:
+    def __init__(self, top: Path) -> None:
+        try:
+            entries = tomllib.loads((top / FILE).read_text())
+        except tomllib.TOMLDecodeError as error:
+            raise BadInput(f"{FILE}: {error}") from error
+        self.left_out: dict[str, str] = entries.pop("left-out", {})
+        self.about: dict[str, str] = {}
+        self.jobs: list[Job] = []
+        for suite, entry in entries.items():
+            wrong = [key for key, value in entry.items() if type(value) is not TYPES.get(key)] + [key for key in ("about", "jobs") if not entry.get(key)]
+            if wrong:
+                raise BadInput(f"{FILE}: The key {wrong[0]} of [{suite}] is unknown, missing or of the wrong type. The head of the file describes the keys.")
+            self.about[suite] = entry["about"]
+            for name, line in entry["jobs"].items():
+                words = shlex.split(line)
+                settings = dict(word.partition("=")[::2] for word in takewhile(lambda word: "=" in word, words))
+                script, *arguments = words[len(settings):]
+                self.jobs.append(Job(suite, f"{suite}.{name}", entry.get("needs", []), entry.get("lab", ""), settings, (top / FILE).parent / script, arguments))
 
+    def named(self, name: str) -> list[Job]:
+        """Returns the jobs of a suite, or one job, or else the jobs of a script."""
+        return [job for job in self.jobs if name in (job.suite, job.name)] or self.of_script(name)
 
-def _suite(name: str, entry: dict[str, Any]) -> Suite:
-    known = {each.name: each for each in fields(Suite)[1:]}
-    required = [key for key, each in known.items() if each.default is each.default_factory is MISSING]
-    problems = [f"lacks the key {key}" for key in required if key not in entry]
-    for key, value in entry.items():
-        if key not in known:
-            problems.append(f"has the unknown key {key}")
-        elif not _has_type(value, known[key].type):
-            problems.append(f"has a value of the wrong type for {key}")
-    if problems:
-        raise BadInput(f"{FILE}: [{name}] {' and '.join(problems)}. The head of the file describes the keys.")
-    return Suite(name, **entry)
-
-
-def _has_type(value: object, annotation: Any) -> bool:
-    container = get_origin(annotation)
-    return isinstance(value, container if container in (list, dict) else annotation)
+    def of_script(self, name: str) -> list[Job]:
+        if found := [job for job in self.jobs if name == job.script_name]:
+            return found
+        problem = f"Only a script takes arguments, and {name} is a suite" if name in self.about else f"There is no suite, job or script {name}"
+        raise BadInput(f"{problem}. To list them: system-tests/run")

@@ -1,40 +1,43 @@
-"""The rules for this project's own suites.toml."""
+"""Each script and each of its parts belongs to a job of suites.toml."""
 
 import os
 import re
+import subprocess
 import unittest
 from pathlib import Path
 
-from runs import VARIATIONS, Runner
-from suites import read_suites
-from worktree import NoRepository
+from suites import Suites
+from whole_run import VARIATIONS
 
-TOP = Path(__file__).resolve().parents[2]
-# They select a place or a tool, add a part, or affect only a part that a whole run omits.
-HARMLESS = re.compile(r"PLUMB_\w+|PEER_\w+|XDG_\w+|HOME|JAVA_HOME|TMPDIR|LAB|LOG|CLONE|VERIFY_OPTIONS")
+TESTS = Path(__file__).resolve().parents[1]
+SUITES = Suites(TESTS.parent)
+CODE = {file: file.read_text(errors="replace") for file in TESTS.rglob("*") if file.is_file() and file.suffix in ("", ".sh", ".py")}
+# They select a place or a tool.
+HARMLESS = re.compile(r"PLUMB_\w+|PEER_\w+|XDG_\w+|HOME|JAVA_HOME|MAVEN_OPTS|TMPDIR|LOG|CLONE")
 
 
 class ProjectTest(unittest.TestCase):
-    def setUp(self) -> None:
-        self.suites = read_suites(TOP)
-        try:
-            self.coverage = Runner(TOP, self.suites).coverage()
-        except NoRepository as error:
-            self.skipTest(str(error))
-        self.files = [name for name in sorted(self.coverage.tree.files) if name.startswith("system-tests/")]
+    def test_runs_each_script(self) -> None:
+        scripts = {job.script for job in SUITES.jobs}
+        self.assertEqual([script for script in scripts if not os.access(script, os.X_OK)], [])
+        # A script with files of its own has a directory below that of its subject.
+        helpers = {TESTS / "lib", *(script.parent for script in scripts if script.parents[2] == TESTS)}
+        programs = {file for file in CODE if os.access(file, os.X_OK) and not helpers & set(file.parents)}
+        self.assertEqual(programs - scripts, {TESTS / "run"})
 
-    def test_covers_each_file_of_the_product(self) -> None:
-        self.assertEqual(self.coverage.uncovered(), [])
+    def test_runs_each_part(self) -> None:
+        for script in {job.script for job in SUITES.jobs if job.arguments and not job.arguments[0].startswith("-")}:
+            with self.subTest(script.name):
+                parts = subprocess.run([script, "--list"], capture_output=True, text=True, check=True).stdout.split()
+                jobs = [job for job in SUITES.jobs if job.script == script]
+                left_out = {part for part in parts if f"{jobs[0].script_name} {part}" in SUITES.left_out}
+                self.assertEqual({part for job in jobs for part in job.arguments or parts} | left_out, set(parts))
 
-    def test_runs_each_script_in_some_suite(self) -> None:
-        scripts = {suite.script for suite in self.suites.values()}
-        called = "".join((TOP / script).read_text() for script in scripts)
-        programs = {name for name in self.files if name.count("/") <= 2 and "/lib/" not in name and os.access(TOP / name, os.X_OK)}
-        self.assertEqual([script for script in scripts if not os.access(TOP / script, os.X_OK)], [])
-        self.assertEqual([name for name in programs - scripts - {"system-tests/run"} if name.removeprefix("system-tests") not in called], [])
+    def test_runs_each_share_of_the_junit_tests(self) -> None:
+        first, *shares = sorted(" ".join(job.arguments) for job in SUITES.of_script("java"))[::-1]
+        self.assertEqual((first, set(shares)), ("--long", {f"--lab {number + 1}/{len(shares)}" for number in range(len(shares) or 1)}))
 
     def test_knows_each_variable_that_shortens_a_shell_script(self) -> None:
-        texts = ((TOP / name).read_text(errors="replace") for name in self.files if (TOP / name).is_file())
-        read = {variable for text in texts for variable in re.findall(r"\$\{([A-Z_]+):?-", text)}
+        read = {variable for text in CODE.values() for variable in re.findall(r"\$\{([A-Z_]+):?-", text)}
         self.assertIn("PLUMB", read)
         self.assertEqual({name for name in read - VARIATIONS if not HARMLESS.fullmatch(name)}, set(), "Add them to VARIATIONS or HARMLESS.")

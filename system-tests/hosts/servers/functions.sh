@@ -54,7 +54,6 @@ everyday() {
   ends 0 apply site.yml
   host file_state "${2-}" >"$dir/$1"
   ends 0 check site.yml
-  [[ -z ${SAMPLE-} ]] || return 0
   ends 0 undo last --partial
   check "the undo restores all but the unpacked files" diff "$dir/before" <(host file_state "${2-}" | grep -v unpacked/)
   ends 0 apply site.yml

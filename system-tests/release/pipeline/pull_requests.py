@@ -67,7 +67,7 @@ def broken(team: Team, requests: list[dict[str, Any]]) -> bool:
         show("caught" if fails else "MISSED", request["title"], report)
     changed = before ^ set(team.lab.output(HOST, SNAPSHOT).splitlines())
     print(f"# {caught} of {len(requests)} broken ones fail the check; {len(changed)} of {len(before)} entries of the host differ", *sorted(changed), sep="\n")
-    return caught >= 18 and not changed
+    return caught == len(requests) and not changed
 
 
 def good(team: Team, requests: list[dict[str, Any]]) -> bool:
@@ -90,7 +90,7 @@ def good(team: Team, requests: list[dict[str, Any]]) -> bool:
     pruned = team.ended(team.job("manual", 0, prune), 0) and "1.0/index" not in team.lab.output(HOST, "find /srv/shop")
     undone = team.ended(team.job("manual", 0, undo), 0) and "1.0/index" in team.lab.output(HOST, "find /srv/shop")
     print(f"# in sync: {in_sync}; the old release is pruned: {pruned}; that is undone: {undone}")
-    return applied == len(requests) and unknown <= 2 and in_sync and pruned and undone
+    return applied == len(requests) and not unknown and in_sync and pruned and undone
 
 
 # The good ones are merged, so they come last.

@@ -80,3 +80,8 @@ broken:
   import a library that is not installed: [[roles/portal/files/portal.py, "import socket\n", "import socket\nimport requests\n"]]
   call a script that fails at night:
     - [roles/rsyncd/tasks/main.yml, "", "\n- name: Archive the uploads\n  cron: {name: archive, cron_file: archive, user: nobody, hour: \"2\", minute: \"7\", job: tar czf /var/backups/uploads.tgz /srv/uploads}\n"]
+# After these broken ones, each service answers what tests/verify.yml asks.
+unseen:
+  - misspell a condition, so that the records are never written
+  - make the directory of a socket under /var/run in a protected unit
+  - call a script that fails at night

@@ -9,9 +9,8 @@ from collections.abc import Callable
 
 from recording import HERE, LAB, Recording
 
-
-def install(packages: str) -> None:
-    LAB.output("node0", f"apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends {packages}")
+# The parts that need only node0, with these packages.
+PACKAGES = {"scenarios": "acl bzip2 file git openssh-client openssl python3 rsync unzip xz-utils zip"}
 
 
 def converge(recording: Recording, arguments: str) -> None:
@@ -46,7 +45,7 @@ def examples(recording: Recording) -> None:
     shutil.copytree(recording.release / "examples", recording.project / "examples")
     converge(recording, "examples/motd.yml -i localhost, -c local")
     converge(recording, "examples/web.yml -i LAB --limit node0")
-    install("git nginx postgresql")
+    LAB.output("node0", "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends git nginx postgresql")
     # Its last task reports that npm is missing.
     for command in "check", "apply", "check":
         recording.run(f"{command} examples/modules-yaml/site.yml -i LAB --limit node0 -D", works=False)
@@ -56,7 +55,6 @@ def examples(recording: Recording) -> None:
 
 
 def scenarios(recording: Recording) -> None:
-    install("acl bzip2 file git openssh-client openssl python3 rsync unzip xz-utils zip")
     LAB.output("node0", "cat >/run/server.py", stdin=(HERE / "server.py").read_text())
     recording.write("tree/sub/a", "a\n")
     recording.write("upload.bin", "\0\1\2x")

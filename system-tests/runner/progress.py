@@ -1,0 +1,58 @@
+"""The results of a run of all jobs, which outlast an interruption."""
+
+import fcntl
+import json
+import subprocess
+import time
+from dataclasses import asdict, dataclass
+from pathlib import Path
+
+from suites import BadInput
+
+# With an index of its own, git names the files as they are, committed or not.
+TREE = 'export GIT_INDEX_FILE=$0; git add -A && git write-tree'
+
+
+@dataclass(frozen=True)
+class Result:
+    """`tree` identifies the files that the job has tested."""
+
+    passed: bool
+    seconds: int
+    tree: str
+    every_input: bool
+
+
+class Progress:
+    def __init__(self, top: Path, directory: Path) -> None:
+        self.top, self.directory, self.file = top, directory, directory / "progress.json"
+        directory.mkdir(parents=True, exist_ok=True)
+        self.lock = (directory / "lock").open("w")
+        try:
+            fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError as error:
+            raise BadInput("Another run of all is using this checkout. Wait for it, or use another clone.") from error
+        # Machines without a past, as in CI, take turns by the day.
+        saved = json.loads(self.file.read_text()) if self.file.exists() else {"number": int(time.time()) // 86400, "results": {}}
+        self.number: int = saved["number"]
+        self.results = {name: Result(**result) for name, result in saved["results"].items()}
+
+    def tree(self) -> str:
+        ended = subprocess.run(["sh", "-c", TREE, self.directory / "index"], cwd=self.top, capture_output=True, text=True, check=False)
+        if ended.returncode:
+            raise BadInput(f"all needs a git clone: {ended.stderr.strip()}")
+        return ended.stdout.strip()
+
+    def record(self, name: str, result: Result) -> None:
+        self.results[name] = result
+        self._save()
+
+    def begin_next_run(self) -> None:
+        """The number selects seeds and inputs. It stays until a run has passed, so that a repetition cannot evade a failure."""
+        self.number, self.results = self.number + 1, {}
+        self._save()
+
+    def _save(self) -> None:
+        new = self.file.with_suffix(".new")
+        new.write_text(json.dumps({"number": self.number, "results": {name: asdict(result) for name, result in self.results.items()}}, indent=1))
+        new.replace(self.file)
