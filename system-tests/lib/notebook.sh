@@ -1,12 +1,44 @@
 # shellcheck shell=bash
-# For suites that use the notebook of a running cluster, after accept.sh.
+# The layer with the whole cluster, and the use of its notebook; after stack.sh.
 # shellcheck disable=SC2154,SC2034 # accept.sh sets variables, and the suites use others
 
 readonly files=/var/lib/plumb-notebooks/files token_file=/etc/plumb-cluster/jupyter-token
 # The host whose proxy and token the requests use.
 via=node0 scheme=http
-# Further options for each run.
-extra_vars=()
+layer=cluster
+
+make_cluster() {
+  reset_lab
+  plumb_ends 0 up --lab-name "$lab_name" -e "stack=$stack" "${extra_vars[@]}" --report "json=$dir/first-apply"
+  ((status != 0)) || save first.txt
+}
+
+cluster_is_ready() {
+  each_host serves_page && has_no_problem
+}
+
+has_no_problem() {
+  "$plumb" status -i "$inventory" -e "stack=$stack" "${extra_vars[@]}"
+}
+
+# What holds for each stack after make_cluster.
+is_installed() {
+  names "http://$(address_of node2):8888"
+  check "neither the output nor the report has a token" fails grep -qF -e SWMTKN -f <(on node0 cat $token_file) "$dir"/{out,first-apply}
+  check "each proxy serves the page" each_host serves_page
+  check "the notebook refuses a request without the token" each_host needs_token
+  is_in_sync playbooks/cluster.yml
+}
+
+# Jupyter leads from / to the list of files.
+serves_page() {
+  via=$1 api '' --location | grep -F '<title>Home'
+}
+
+needs_token() {
+  same "$(curl -ks --noproxy '*' --max-time 20 -o /dev/null -w '%{http_code}' "$scheme://$(address_of "$1"):8888/api/contents")" 403 &&
+    via=$1 api api/contents
+}
 
 api() {
   curl -kfsS --noproxy '*' --max-time 20 -H @<(echo "Authorization: token $(on "$via" cat $token_file)") "${@:2}" \
@@ -28,14 +60,6 @@ has_work() {
   done
 }
 
-eventually() {
-  local deadline=$((SECONDS + ${patience:-300}))
-  until "$@"; do
-    ((SECONDS < deadline)) || return 1
-    sleep 4
-  done
-}
-
 # Sets $host and $container.
 find_notebook() {
   for host in node1 node2 node0; do
@@ -45,18 +69,25 @@ find_notebook() {
   return 1
 }
 
-# The expected status, and the arguments of plumb.
-ends_with() {
-  "$plumb" "${@:2}" -i "$inventory" -e "stack=$stack" "${extra_vars[@]}" >"$dir/out" 2>&1
-  status=$?
-  [[ -z ${LOG-} ]] || cat "$dir/out" >>"$LOG"
-  check "plumb ${*:2} ends with status $1" grep -xE "$1" <<<"$status"
+is_replaced() {
+  local old=$container host container
+  find_notebook && [[ $container != "$old" ]]
 }
 
-names() {
-  check "it names: $1" grep -E -- "$1" "$dir/out"
+# Runs a script in the container that find_notebook has found.
+cell() {
+  "$lab" ssh "$host" "docker exec -i $container sh -e" <<<"$1"
 }
 
-etcdctl() {
-  on node0 "cd /etc/etcd/tls && etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=client.crt --key=client.key $*"
+# Prints what changes with each start of a daemon.
+daemons() {
+  on "$1" systemctl show -P InvocationID etcd docker zookeeper mesos-{master,agent,scheduler} http-proxy notebook-sync
+}
+
+teardown_keeps_the_files() {
+  save gone.txt
+  plumb_ends 0 apply playbooks/teardown.yml -i "$inventory" -e teardown=yes
+  names 'stay in /var/lib/plumb-notebooks'
+  check "the files stay" cmp <(on node1 cat "$files/gone.txt") "$dir/saved/gone.txt"
+  leaves_hosts_spent
 }

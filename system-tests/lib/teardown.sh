@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Compares hosts after a teardown with the same hosts before the cluster; after accept.sh.
+# Compares hosts after a teardown with new ones; after stack.sh.
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
 # As the head of playbooks/teardown.yml lists them.
@@ -12,23 +12,7 @@ stays='var/lib/(dpkg|apt|ucf)/|etc/(group|gshadow|passwd|shadow|subuid|subgid)-|
 readonly stays+='|var/lib/plumb(/daemons|/jobs|/unfinished)? d|var/lib/plumb/temporary( |$)'
 
 teardown() {
-  "$plumb" apply playbooks/teardown.yml -i "$inventory" -e teardown_notebooks=true "$@" >"$dir/out" 2>&1
-  status=$?
-}
-
-# Notes the state to which a teardown must return. With the kept packages in it, the comparisons need no exception for their files.
-looks_new() {
-  check "the packages that stay are installed" "$plumb" run all -i "$inventory" -m apt \
-    -a "name=$(IFS=, && echo "${kept_packages[*]}") update_cache=true install_recommends=false"
-  forget_applies
-  each_host manifest before
-  run check "$@" --report "json=$dir/before" >"$dir/out"
-  check "a check of new hosts ends with status 2" same "$status" 2
-}
-
-# The record of what was applied stays. With it, a check labels changes, and predicts some that are unknown on a new host.
-forget_applies() {
-  each_host on rm -f /var/lib/plumb/{applied,managed}
+  ends_with 0 apply playbooks/teardown.yml -e teardown=yes -e teardown_notebooks=true
 }
 
 only_backups_stay() {
@@ -37,20 +21,29 @@ only_backups_stay() {
     --pinentry-mode loopback --passphrase-file /etc/plumb-backup/password --decrypt /var/backups/plumb-cluster/generations/newest >/dev/null'
   check "so does the record of its time" each_host on 'rm /var/lib/plumb-cluster/last-backup.json && rmdir /var/lib/plumb-cluster'
   each_host on rm -rf /etc/plumb-backup /var/backups/{plumb-cluster,etcd}
-  is_gone "$@"
+  is_gone
 }
 
 is_gone() {
-  forget_applies
-  check "a check reports what it reported of new hosts" same_report "$@"
-  each_host manifest after
-  check "and nothing is left but what is known to stay" each_host same_manifest
-  teardown -e teardown=yes --report "json=$dir/report"
+  # The record of what was applied stays. With it, a check labels changes, and predicts some that are unknown on a new host.
+  each_host on rm -f /var/lib/plumb/{applied,managed}
+  note_state after
+  teardown
   check "a second teardown changes nothing" report nothing_to_do
+  # With the kept packages, the comparisons need no exception for their files.
+  reset_lab_with "${kept_packages[@]}"
+  note_state before
+  check "a check reports what it reports of new hosts" same_report
+  check "and nothing is left but what is known to stay" each_host same_manifest
+}
+
+note_state() {
+  ends_with 2 check playbooks/cluster.yml
+  mv "$dir/report" "$dir/$1"
+  each_host manifest "$1"
 }
 
 same_report() {
-  run check "$@" --report "json=$dir/after" >"$dir/out"
   python3 - "$dir/before" "$dir/after" <<'PYTHON'
 import json, sys
 
@@ -70,12 +63,8 @@ sys.exit(before != after or len(before) < 100)
 PYTHON
 }
 
-# Without times: what was made and taken away changed its folder.
+# Without times and the machine's id, in which new hosts differ too.
 same_manifest() {
-  local when
-  for when in before after; do
-    sed -E 's/ [0-9]+ [0-9]+[.][0-9]+ / /' "$dir/$1.$when" >"$dir/$1.$when.untimed"
-  done
-  diff "$dir/$1.before.untimed" "$dir/$1.after.untimed" | grep '^[<>]' | grep -vE "$stays" && return 1
-  return 0
+  local common='s/ [0-9]+ [0-9]+[.][0-9]+ / /; /  etc.machine-id$/d'
+  ! grep '^[<>]' <(diff <(sed -E "$common" "$dir/$1.before") <(sed -E "$common" "$dir/$1.after")) | grep -vE "$stays"
 }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The parts of the suite cluster that give a daemon a setting with which it does not start. The apply must quote the daemon's reason, leave
+# The part of the script cluster that gives each daemon a setting with which it does not start. The apply must quote the daemon's reason, leave
 # all files as they were, and restart it on one host only. Every proxy must still serve the notebook, and at the end a check must be clean.
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
@@ -7,14 +7,12 @@ settings() {
   on "$1" 'find /etc/{etcd,docker,zookeeper,mesos,http-proxy,systemd/system} -type f -printf "%p %m %U:%G " -exec sha256sum {} ";" 2>/dev/null | sort'
 }
 
-serves_the_page() {
-  via=$1 api tree | grep -F '<title>Home'
-}
-
 # usage: taken_back UNIT PLAYBOOK VARIABLES REASON [RESTARTS]
 taken_back() {
   local playbook=playbooks/$2.yml
   [[ $stack == mesos ]] || playbook=playbooks/swarm.yml
+  # A second daemon that stays down could cost the quorum.
+  ! part_has_failed || return
   each_host settings >"$dir/files"
   each_host on systemctl show -P InvocationID "$1" >"$dir/processes"
   ends_with 3 apply "$playbook" -e "$3"
@@ -23,51 +21,30 @@ taken_back() {
   check "all hosts have their former files" diff "$dir/files" <(each_host settings)
   check "$1 runs on all hosts" each_host on systemctl is-active "$1"
   check "it has restarted on ${5-1} of them" same "$(each_host on systemctl show -P InvocationID "$1" | grep -cvxFf "$dir/processes")" "${5-1}"
-  part_has_failed || check "each proxy serves the notebook" eventually each_host serves_the_page
+  part_has_failed || check "each proxy serves the notebook" eventually each_host serves_page
 }
 
-bad_etcd() {
-  taken_back etcd etcd '{etcd_settings: {ETCD_HEARTBEAT_INTERVAL: "5000"}}' 'should be at least as 5 times'
-}
-
-bad_zookeeper() {
-  taken_back zookeeper zookeeper '{zookeeper_settings: {tickTime: 2s}}' 'NumberFormatException'
-}
-
-bad_master() {
-  taken_back mesos-master mesos '{mesos_master_flags: {credentials: /etc/mesos/missing}}' 'Failed to read credentials file'
-}
-
-bad_agent() {
-  taken_back mesos-agent mesos '{mesos_agent_flags: {credential: /etc/mesos/missing}}' 'Failed to read credential'
-}
-
-bad_proxy() {
+bad_settings() {
   taken_back http-proxy proxy '{http_proxy_port: 88888}' 'options.port should be'
-}
-
-bad_reload() {
   taken_back docker docker '{docker_settings: {registry-mirrors: [no mirror]}}' 'invalid mirror' 0
-}
-
-bad_docker() {
   taken_back docker docker '{docker_settings: {log-driver: journald, log-opts: {max-size: 10m}}}' "unknown log opt 'max-size'"
-}
-
-# An earlier task writes the unit on all hosts. The second run must end as the first.
-bad_units() {
-  taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
-  taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
+  if [[ $stack == mesos ]]; then
+    taken_back etcd etcd '{etcd_settings: {ETCD_HEARTBEAT_INTERVAL: "5000"}}' 'should be at least as 5 times'
+    taken_back zookeeper zookeeper '{zookeeper_settings: {tickTime: 2s}}' 'NumberFormatException'
+    taken_back mesos-master mesos '{mesos_master_flags: {credentials: /etc/mesos/missing}}' 'Failed to read credentials file'
+    taken_back mesos-agent mesos '{mesos_agent_flags: {credential: /etc/mesos/missing}}' 'Failed to read credential'
+    # An earlier task writes the unit on all hosts. The second run must end as the first.
+    taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
+    taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
+    stopped_proxy
+  fi
+  ends_with 0 check playbooks/cluster.yml
 }
 
 # A proxy starts with its default route, so only its start is certain.
-stopped() {
+stopped_proxy() {
   on node1 systemctl stop http-proxy
   ends_with 2 check playbooks/proxy.yml
-  check "the check predicts no route" same "$(grep -c 'route /: absent' "$dir/out")" 0
+  check "the check predicts no route" lacks 'route /: absent'
   ends_with 0 apply playbooks/proxy.yml
-}
-
-clean() {
-  ends_with 0 check playbooks/cluster.yml
 }

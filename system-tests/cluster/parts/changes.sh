@@ -1,13 +1,15 @@
 # shellcheck shell=bash
-# The parts of the suite project that change its running cluster. After each part, the saved work is there and a check is clean.
+# The parts of the script project that change its running cluster.
 #
 #   notebook   no zombie, no trash, and shared memory
+#   backups    generations, what was set aside, and the age that plumb status accepts
+#   felix      a Felix that keeps crashing fails the run
+#   changes    three steps, each of which builds on the one before it, and ends with the saved work and a clean check:
+#
 #   planned    one saved plan: a dockerd flag, a line of the Dockerfile, a package and a further image; on Mesos also an etcd setting,
 #              a pool, a service, and the notebook's host leaving the agents
 #   moved      another notebook_dir; on Mesos, that agent returns, a member leaves etcd, and two masters leave
 #   range      another container_cidr is refused, and works by the procedure that the refusal names; the member and the masters return
-#   backups    generations, what was set aside, and the age that plumb status accepts
-#   felix      a Felix that keeps crashing fails the run
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
 # ---- what is shown
@@ -16,16 +18,23 @@ notebook() {
   enter
   find_notebook
   # shellcheck disable=SC2016 # for the container's shell
-  check "a background job that has ended is gone" in_notebook 'pid=$(sh -c "sleep 1 >/dev/null 2>&1 & echo \$!")
+  check "a background job that has ended is gone" cell 'pid=$(sh -c "sleep 1 >/dev/null 2>&1 & echo \$!")
     for _ in $(seq 60); do kill -0 "$pid" || exit 0; sleep 1; done; exit 1'
-  check "100 MB fit into shared memory" in_notebook 'head -c 100000000 /dev/zero >/dev/shm/test && rm /dev/shm/test'
-  in_notebook 'echo data >deleted.csv'
+  check "100 MB fit into shared memory" cell 'head -c 100000000 /dev/zero >/dev/shm/test && rm /dev/shm/test'
+  cell 'echo data >deleted.csv'
   check "the file browser deletes a file" api api/contents/deleted.csv -X DELETE
-  check "it is not among the live files" same "$(in_notebook 'find . -name deleted.csv')" ''
+  check "it is not among the live files" same "$(cell 'find . -name deleted.csv')" ''
+}
+
+changes() {
+  enter
+  planned
+  part_has_failed || moved
+  part_has_failed || range
+  leaves_hosts_spent
 }
 
 planned() {
-  enter
   find_notebook
   local former=$host
   set_variable docker_settings '{max-concurrent-downloads: 5}'
@@ -49,7 +58,7 @@ planned() {
   is_whole
   find_notebook
   # shellcheck disable=SC2016 # for the container's shell
-  check "the notebook has the line and the package" in_notebook 'test "$LESSON" = 5 && python3 -c "import tabulate"'
+  check "the notebook has the line and the package" cell 'test "$LESSON" = 5 && python3 -c "import tabulate"'
   check "all hosts have the further image" each_host on docker image inspect tool:latest
   [[ $stack == mesos ]] || return
   check "the service answers in the new pool" on "$former" ping -c 1 -w 60 198.51.100.7
@@ -58,7 +67,6 @@ planned() {
 
 # Independent changes share a run, because each run takes minutes.
 moved() {
-  enter
   cp inventory/hosts.yml "$dir/inventory"
   if [[ $stack == mesos ]]; then
     sed -i '/^    node2:/a\      etcd_state: absent' inventory/hosts.yml
@@ -87,7 +95,6 @@ moved() {
 
 range() {
   local options=()
-  enter
   set_variable container_cidr 203.0.113.0/24
   if [[ $stack == mesos ]]; then
     set_variable jupyter_address 203.0.113.100
@@ -107,12 +114,10 @@ range() {
 }
 
 backups() {
-  local standby top aside folder=/var/backups/plumb-cluster/generations
+  local standby top=${files%/*} aside folder=/var/backups/plumb-cluster/generations
   enter
   find_notebook
   standby=$([[ $host == node0 ]] && echo node1 || echo node0)
-  top=$(sed -n 's/^    notebook_dir: //p' inventory/hosts.yml)
-  top=${top:-${files%/*}}
   on "$standby" "runuser -u plumb-notebooks -- sh -c 'echo work >$top/files/last-save.txt'"
   check "a file of a standby is set aside" eventually on "$standby" "ls $top/history/set-aside/*/last-save.txt"
   set_variable backup_generations 2
@@ -151,10 +156,6 @@ is_refused() {
   plumb_ends 6 up
   names "$1"
   check "nothing has changed" lacks 'changed=[1-9]'
-}
-
-in_notebook() {
-  "$lab" ssh "$host" "docker exec -i $container sh -e" <<<"$1"
 }
 
 set_variable() {

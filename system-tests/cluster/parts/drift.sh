@@ -1,12 +1,17 @@
 # shellcheck shell=bash
-# The part drift of the suite cluster: a check names host and property of each change by hand, one apply repairs it, and the page is
-# served again. Changes that do not hide each other share these runs; --drift selects single ones.
+# The parts of the script cluster about changes by hand. Changes that do not hide each other share their runs.
+#
+#   drift      a check names host and property of each change, one apply repairs it, and the page is served again
+#   drifted    a check foresees the repair, and both report the same with --no-lookahead
+#   harmless   the notebook keeps running through the repair of a drop-in and a deleted proxy; on Mesos also of a lost key of the CA and
+#              a lost state of the scheduler, in the swarm of a drained node
+#   labelled   a stopped dockerd and an edited unit of etcd are drift, each of its own host
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 # shellcheck disable=SC2016 # the hosts' shell expands what is in single quotes
 
 drift() {
-  local planted=() leader runs_on
-  find_addresses
+  local leader pool
+  pool=$(variable container_cidr)
 
   leader=$(leading_master)
   drifts "calico-node was killed" node1 container stopped running 'run the Calico node' \
@@ -19,16 +24,16 @@ drift() {
     on node0 'systemctl kill -s KILL mesos-scheduler; systemctl stop mesos-scheduler'
   drifts "a route of the proxy was deleted" node0 'route /' '' '' 'declare the routes' \
     route_is_deleted node0
-  drift_is_repaired
+  drift_is_repaired playbooks/{calico,mesos,proxy,jupyter}.yml
 
-  runs_on=$(notebook_host)
+  find_notebook
   drifts "the pool's packets go in a tunnel" node0 "ipip of $pool" always never 'create the IP pool' \
     calicoctl 'apply -f -' '{"apiVersion":"v1","kind":"ipPool","metadata":{"cidr":"'"$pool"'"},"spec":{"nat-outgoing":true,"ipip":{"enabled":true}}}'
-  drifts "the notebook's agent was stopped" "$runs_on" running no yes 'run the agents' \
-    on "$runs_on" systemctl stop mesos-agent
+  drifts "the notebook's agent was stopped" "$host" running no yes 'run the agents' \
+    on "$host" systemctl stop mesos-agent
   drifts "ZooKeeper was stopped" node2 running no yes 'run the ensemble' \
     on node2 systemctl stop zookeeper
-  drift_is_repaired
+  drift_is_repaired playbooks/{calico,mesos,jupyter}.yml
 
   leader=$(leading_master)
   drifts "docker's network was removed" node0 network absent present 'create the docker network' \
@@ -39,33 +44,81 @@ drift() {
     attribute_is_changed node0
   drifts "a flag of a master was changed" "$leader" cluster other plumb 'run the masters' \
     on "$leader" 'sed -i s/^MESOS_CLUSTER=.*/MESOS_CLUSTER=other/ /etc/mesos/master.env; systemctl restart mesos-master; sleep 10'
-  drift_is_repaired
+  drift_is_repaired playbooks/{calico,mesos,jupyter}.yml
 
   # Alone, because most other changes leave the page unknown.
   drifts "the notebook's container was killed" node0 page '' '' 'request the notebook through the proxy' \
     notebook_is_killed
-  drift_is_repaired
+  drift_is_repaired playbooks/jupyter.yml
 }
 
-# The name, the change to be found (host, property, before, after, task; empty ones match all), and the command that makes the drift.
-drifts() {
-  [[ $1 =~ $only_drift ]] || return 0
-  planted+=("${@:1:6}")
-  check "$1" "${@:7}"
+# Applies the whole, because an earlier play could refuse what a later one repairs.
+repaired() { # AFFECTED-PLAYBOOK...
+  ends_with 0 apply playbooks/cluster.yml
+  check "each proxy serves the page" each_host serves_page
+  ends_with 0 check "$@"
 }
 
-drift_is_repaired() {
-  set -- "${planted[@]}"
-  planted=()
-  (($#)) || return 0
-  run check --report "json=$dir/report" >"$dir/out"
-  check "a check ends with status 2" same "$status" 2
-  while (($#)); do
-    check "$1: it names $2 and $3" report change "${@:2:5}"
-    shift 6
-  done
-  repaired "this drift"
-  check "the page is served" is_served
+drift_is_repaired() { # PLAYBOOK...
+  drift_is_named "$@" playbooks/verify.yml
+  repaired "$@"
+}
+
+# Leaves the report in $dir/check.
+checks_agree() {
+  ends_with 2 check playbooks/cluster.yml
+  mv "$dir/report" "$dir/check"
+  ends_with 2 check playbooks/cluster.yml --no-lookahead
+  check "both checks report the same" "$here/lib/compare-runs" same "$dir/report" "$dir/check"
+}
+
+disturb() {
+  on node0 'systemctl disable -q mesos-master && echo "# edited" >>/etc/systemd/system/zookeeper.service && chmod 644 /etc/etcd/tls/ca.key'
+  on node1 'systemctl stop http-proxy && iptables -t mangle -F plumb-cluster'
+  on node2 'systemctl stop zookeeper && rm /etc/plumb-cluster/ssh-client/plumb.conf'
+}
+
+drifted() {
+  disturb
+  checks_agree
+  ends_with 0 apply playbooks/cluster.yml --no-lookahead
+  mv "$dir/report" "$dir/plain"
+  disturb
+  ends_with 0 apply playbooks/cluster.yml
+  check "the check has foreseen the apply" "$here/lib/compare-runs" foreseen "$dir/check" "$dir/report"
+  check "both applies report the same" "$here/lib/compare-runs" same "$dir/plain" "$dir/report"
+}
+
+harmless() {
+  find_notebook
+  local drop_in=/etc/systemd/system/http-proxy.service.d/override.conf before=$container
+  on node0 "mkdir -p ${drop_in%/*} && printf '[Service]\nRestart=no\n' >$drop_in"
+  on node1 rm /usr/local/bin/configurable-http-proxy
+  if [[ $stack == mesos ]]; then
+    on "$host" rm /etc/etcd/tls/ca.key
+    on node0 'systemctl stop mesos-scheduler && rm /var/lib/mesos-scheduler/state.json'
+  else
+    on node0 docker node update --availability drain node0 >/dev/null
+  fi
+  ends_with 2 check playbooks/cluster.yml
+  names "$drop_in sets Restart"
+  names "node1 +link the proxy's program"
+  names 'availability: drain -> active|CA: without its key'
+  ends_with 0 apply playbooks/cluster.yml -e "{cluster_accepted_drop_ins: [$drop_in]}"
+  check "the drop-in has stayed" on node0 "rm $drop_in && systemctl daemon-reload"
+  find_notebook
+  check "the notebook has kept running" same "$container" "$before"
+  check "the work is there" has_work
+}
+
+labelled() {
+  on node1 systemctl stop docker.socket docker
+  on node2 'echo "# edited" >>/etc/systemd/system/etcd.service'
+  ends_with 2 check playbooks/{etcd,docker,calico,images}.yml
+  names 'running: no -> yes [(]drift'
+  check "each difference is drift" same "$(grep -e ' -> ' "$dir/out" | grep -v '(drift)')" ''
+  check "only node1 lacks dockerd" same "$(grep -B 1 'dockerd is not running' "$dir/out" | grep 'node[02]')" ''
+  ends_with 0 apply playbooks/{etcd,docker,calico,jupyter}.yml
 }
 
 leading_master() {
@@ -75,7 +128,7 @@ leading_master() {
 # A running scheduler would replace it before the check asks for the page.
 notebook_is_killed() {
   on node0 systemctl stop mesos-scheduler &&
-    on "$(notebook_host)" 'docker kill $(docker ps -q --filter volume=/run/secrets/jupyter-token)'
+    find_notebook && on "$host" 'docker kill $(docker ps -q --filter volume=/run/secrets/jupyter-token)'
 }
 
 # Docker does not remove a network while a container uses it.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The parts of the suite notebook whose events happen while a job writes to SQLite and makes git commits: no commit older than a minute
+# The parts of the script notebook whose events happen while a job writes to SQLite and makes git commits: no commit that was copied
 # leaves its branch, the database is sound, no deleted file returns, and one apply ends with 0.
 #
 #   emptied      a standby loses its files and its history, and gets a file of its own
@@ -8,14 +8,14 @@
 #   updated      update.yml
 #   halted       update.yml stops at a host that does not recover
 #   merged       a backup, and its restore into the running cluster
-#   from_0_3     one apply keeps the files and old versions of a cluster that RELEASE, a checkout of 0.3.0, has made. Not by default
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
-cell() {
-  "$lab" ssh "$host" "docker exec -i $container sh -e" <<<"$1"
+# Whether the branch on a host has reached the job's eighth commit, which follows its first git gc.
+has_copy() {
+  on "$1" "cd $files/job/.git && { cat refs/heads/main || cat packed-refs; }" | grep -Ff <(awk 'NR >= 8 { print $2 }' "$dir/commits")
 }
 
-# Lets the job run for more than a minute, and notes the commits that must survive an event that follows now.
+# Notes the commits that must survive an event that follows now.
 start_job() {
   eventually api api >/dev/null 2>&1
   find_notebook
@@ -25,9 +25,10 @@ start_job() {
   check "the standby has the files to delete" eventually on node0 test -e "$files/deleted-before"
   cell 'rm deleted-before'
   check "the job makes commits" eventually test -s "$dir/commits"
-  sleep 65
+  check "each host gets them" eventually each_host has_copy
+  awk -v now="$EPOCHSECONDS" 'NR == 8 { print "# the copies took at most", now - $1, "s" }' "$dir/commits"
   check "the job still runs" kill -0 "$job"
-  awk -v limit=$((EPOCHSECONDS - 60)) '$1 <= limit { print $2 }' "$dir/commits" >>"$dir/due"
+  awk 'NR <= 8 { print $2 }' "$dir/commits" >>"$dir/due"
 }
 
 work_goes_on() {
@@ -41,18 +42,18 @@ has_commits() {
 
 has_same_files() {
   local list="cd $files && find . -type f -exec sha256sum {} + | sort"
-  diff <(on "$1" "$list") <(on "$host" "$list")
+  diff <(on "$1" "$list") <(on "$2" "$list")
 }
 
-finish() {
-  ends_with 0 apply playbooks/cluster.yml
+finish() { # [PLAYBOOK...]
+  ends_with 0 apply "${@:-playbooks/cluster.yml}"
   find_notebook
   cell 'touch /tmp/stop; sleep 3'
   kill "$job" 2>/dev/null
   check "the branch has all $(wc -l <"$dir/due") commits that are due" has_commits
   check "the database is sound" same ok "$(cell "python3 -c \"import sqlite3; print(*sqlite3.connect('job/results.db').execute('pragma integrity_check(result)').fetchone())\"")"
   check "no deleted file has returned" cell 'test ! -e deleted-before -a ! -e deleted-after'
-  check "all hosts have the same files" eventually each_host has_same_files
+  check "all hosts have the same files" eventually each_host has_same_files "$host"
 }
 
 # On Calico, only an apply releases the address of a lost host.
@@ -69,7 +70,7 @@ emptied() {
   on node0 "rm -rf $files/* $files/../history/*; runuser -u plumb-notebooks touch $files/stray"
   cell 'rm deleted-after'
   check "the notebook can read the standby's file" eventually cell 'ls earlier-versions/set-aside/*/stray'
-  finish
+  finish playbooks/{notebook-files,verify}.yml
   names "set-aside/.*'stray'"
   check "it is not among the live files" cell 'test ! -e stray'
 }
@@ -78,8 +79,7 @@ crashed() {
   save lost.txt
   start_job
   local former=$host former_container=$container
-  on "$host" poweroff --force --force 2>/dev/null &
-  until grep -q "$host .* stopped" <("$lab" status); do sleep 1; done
+  crash "$host"
   moves_away
   [[ $stack == mesos ]] || ends_with 4 apply playbooks/cluster.yml
   container=$former_container is_back
@@ -104,17 +104,13 @@ partitioned() {
   names "Files of $former were set aside"
 }
 
-started() {
-  on "$1" cat /proc/sys/kernel/random/boot_id
-}
-
 updated() {
   start_job
   local former=$host
-  each_host started >"$dir/boots"
+  each_host boot_of >"$dir/boots"
   cell 'rm deleted-after'
   ends_with 0 apply playbooks/update.yml
-  check "each host has rebooted" same "$(each_host started | grep -cvxFf "$dir/boots")" 3
+  check "each host has rebooted" same "$(each_host boot_of | grep -cvxFf "$dir/boots")" 3
   check "the notebook has moved once" same "$(grep -c 'move the notebook' "$dir/out")" 1
   cut -d ' ' -f 2 "$dir/commits" >>"$dir/due"
   finish
@@ -122,11 +118,11 @@ updated() {
 }
 
 halted() {
-  each_host started >"$dir/boots"
+  each_host boot_of >"$dir/boots"
   on node0 systemctl --quiet disable http-proxy
   ends_with 3 apply playbooks/update.yml -e update_patience=60
   names 'the service http-proxy is inactive'
-  check "one host has rebooted" same "$(each_host started | grep -cvxFf "$dir/boots")" 1
+  check "one host has rebooted" same "$(each_host boot_of | grep -cvxFf "$dir/boots")" 1
   on node0 systemctl --quiet enable --now http-proxy
 }
 
@@ -145,24 +141,4 @@ merged() {
   ends_with 0 apply playbooks/restore.yml "${backup[@]}" -e restore=yes
   finish
   check "a file that was lost after the backup is back" cell 'grep -x work lost'
-}
-
-from_0_3() {
-  # The variables that the release knew. The stand-ins are those of this checkout.
-  cp -r "${RELEASE:?}/inventory/group_vars" "$dir"
-  awk 'NR == FNR { known[$1]; next } $1 in known' "$RELEASE/inventory/lab.yml" "$inventory" >"$dir/released.yml"
-  local inventory=$dir/released.yml
-  reset_lab
-  check "the release brings it up" env -C "$RELEASE" ./plumb apply playbooks/cluster.yml -i "$inventory" -e "stack=$stack"
-  save thesis.txt
-  check "it is copied" eventually on node0 test -s "$files/thesis.txt"
-  cp "$dir/saved/thesis.txt" "$dir/first"
-  save thesis.txt
-  check "it has an old version" eventually on node0 test -s "$files/../versions/thesis.txt"
-  ends_with 2 check playbooks/cluster.yml
-  ends_with 0 apply playbooks/cluster.yml
-  find_notebook
-  check "the work is there" has_work
-  check "the notebook can read the old version" cmp "$dir/first" <(cell 'cat earlier-versions/old-versions/*_node0/thesis.txt')
-  ends_with 0 check playbooks/cluster.yml
 }

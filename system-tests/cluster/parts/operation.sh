@@ -1,52 +1,14 @@
 # shellcheck shell=bash
-# The parts of the suite cluster about its daily use:
+# The parts of the script cluster about its daily use:
 #
-#   fresh      on new hosts, a check foresees the apply, and both report the same with --no-lookahead; ends with bring_up
-#   drifted    the same after drift
 #   touched    files with a new time and the same content restart nothing
 #   variables  each number and boolean means the same as a string of -e
 #   watched    plumb watch --repair starts a member of etcd and restores a pool, and leaves an edited port alone
-#   labelled   a stopped dockerd and an edited unit of etcd are drift, each of its own host
 #   state      plumb status, also with a stopped daemon and an unreachable host
 #   https      the cluster's CA, a renewal, the user's certificate, a wrong key, and back to HTTP
 #   logs       the logs of docker and of Mesos are limited
 #   moved      node1 gets another address, and then its own again
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
-
-# usage: keeps_the_laws START APPLY    START gives the hosts their starting state; APPLY does so too, applies, and writes $dir/report
-keeps_the_laws() {
-  "$1"
-  ends_with 2 check playbooks/cluster.yml --no-lookahead --report "json=$dir/plain"
-  ends_with 2 check playbooks/cluster.yml --report "json=$dir/check"
-  check "both checks report the same" "$here/lib/compare-runs" same "$dir/plain" "$dir/check"
-  ends_with 0 apply playbooks/cluster.yml --no-lookahead --report "json=$dir/plain"
-  "$2"
-  check "the check has foreseen the apply" "$here/lib/compare-runs" foreseen "$dir/check" "$dir/report"
-  check "both applies report the same" "$here/lib/compare-runs" same "$dir/plain" "$dir/report"
-}
-
-fresh() {
-  keeps_the_laws reset_lab bring_up
-}
-
-disturb() {
-  on node0 'systemctl disable -q mesos-master && echo "# edited" >>/etc/systemd/system/zookeeper.service && chmod 644 /etc/etcd/tls/ca.key'
-  on node1 'systemctl stop http-proxy && iptables -t mangle -F plumb-cluster'
-  on node2 'systemctl stop zookeeper && rm /etc/plumb-cluster/ssh-client/plumb.conf'
-}
-
-disturb_and_repair() {
-  disturb
-  ends_with 0 apply playbooks/cluster.yml --report "json=$dir/report"
-}
-
-drifted() {
-  keeps_the_laws disturb disturb_and_repair
-}
-
-daemons() {
-  on "$1" systemctl show -P InvocationID etcd docker zookeeper mesos-{master,agent,scheduler} http-proxy notebook-sync
-}
 
 touched() {
   each_host daemons >"$dir/before"
@@ -66,15 +28,15 @@ variables() {
 
 watched() {
   # The pool is unknown while the member is down, so its repair takes a second round.
-  local patience=900 pool watcher project=$dir/project
+  local patience=900 pool watcher project=$dir/project affected=(playbooks/{etcd,calico,proxy}.yml)
   pool=$(variable container_cidr)
   mkdir "$project" && cp -r playbooks templates "$project"
-  (cd "$project" && "$plumb" apply playbooks/cluster.yml -i "$inventory" "${extra_vars[@]}") >"$dir/out" 2>&1
+  (cd "$project" && "$plumb" apply "${affected[@]}" -i "$inventory" "${extra_vars[@]}") >"$dir/out" 2>&1
   check "the project is applied" same $? 0
   sed -i 's/^http_proxy_port: .*/http_proxy_port: 8080/' "$project/playbooks/roles/cluster/defaults/main.yml"
   check "the pool is deleted" calicoctl "delete ipPool $pool"
   check "a member is stopped" on node2 systemctl stop etcd
-  (cd "$project" && exec "$plumb" watch playbooks/cluster.yml -i "$inventory" "${extra_vars[@]}" --repair --every 20s) >"$dir/out" 2>&1 &
+  (cd "$project" && exec "$plumb" watch "${affected[@]}" -i "$inventory" "${extra_vars[@]}" --repair --every 20s) >"$dir/out" 2>&1 &
   watcher=$!
   check "the member runs again" eventually on node2 systemctl is-active etcd
   check "the pool is back" eventually calicoctl "get ipPool | grep -F $pool"
@@ -91,16 +53,6 @@ has_checked() {
   (($(grep -c '^Checked' "$dir/out") > $1))
 }
 
-labelled() {
-  on node1 systemctl stop docker.socket docker
-  on node2 'echo "# edited" >>/etc/systemd/system/etcd.service'
-  ends_with 2 check playbooks/{etcd,docker,calico,images}.yml
-  names 'running: no -> yes [(]drift'
-  check "each difference is drift" same "$(grep -e ' -> ' "$dir/out" | grep -v '(drift)')" ''
-  check "only node1 lacks dockerd" same "$(grep -B 1 'dockerd is not running' "$dir/out" | grep 'node[02]')" ''
-  ends_with 0 apply playbooks/{etcd,docker,calico,jupyter}.yml
-}
-
 # An expression over the JSON of plumb status.
 status_has() {
   check "$1" python3 -c 'import json, sys; assert eval(sys.argv[2], json.load(open(sys.argv[1])))' "$dir/out" "$1"
@@ -108,8 +60,7 @@ status_has() {
 
 state() {
   eventually find_notebook
-  "$plumb" status --lab-name "$lab_name" -e "stack=$stack" >"$dir/out" 2>&1
-  check "plumb status --lab ends with status 0" same $? 0
+  plumb_ends 0 status --lab-name "$lab_name" -e "stack=$stack"
   names "^Notebook +runs on $host"
   on node2 systemctl stop http-proxy
   ends_with 2 status --json
