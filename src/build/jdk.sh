@@ -17,3 +17,10 @@ find_jdk() {
   done
   return 1
 }
+
+# A build ends before the optimizing compiler or a concurrent garbage collector pays off.
+use_short_lived_maven() {
+  # A JVM does not start with two collectors.
+  [[ "${MAVEN_OPTS-} ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-}" == *+Use*GC* ]] || MAVEN_OPTS="-XX:+UseSerialGC ${MAVEN_OPTS-}"
+  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m ${MAVEN_OPTS-}"
+}

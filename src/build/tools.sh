@@ -20,6 +20,8 @@ need xz xz-utils
 need pip3 python3-pip
 need setfacl acl
 need rsync rsync
+need pgrep procps
+need ip iproute2
 need ssh openssh-client
 need sshd openssh-server
 need /usr/lib/cargo/bin/coreutils/stat rust-coreutils
@@ -35,7 +37,6 @@ fi
 if lab/requirements 2>/dev/null; then
   need systemd-nspawn systemd-container
   need debootstrap debootstrap
-  need ip iproute2
   need iptables iptables
   # debootstrap verifies Debian 13 with it; an installed package may be too old.
   compgen -G '/usr/share/keyrings/debian-archive-trixie-*' >/dev/null || missing+=(debian-archive-keyring)
@@ -53,6 +54,19 @@ for package in ruff=0.16 actionlint; do
     PATH=$PATH:$prefix/bin
   fi
 done
+
+# Debian has this collection only in a package of 250 MB, whose others would hide those of the tests.
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/plumb-ci
+if [[ $1 == all && ! -d $cache/ansible_collections ]]; then
+  mkdir -p "$cache"
+  download=$(mktemp -d "$cache/download.XXXXXX")
+  (
+    cd "$download" && { apt-get -qq download ansible || { apt-get -qq update && apt-get -qq download ansible; }; } &&
+      dpkg --fsys-tarfile ansible_*.deb | tar -x --strip-components=5 ./usr/lib/python3/dist-packages/ansible_collections/ansible/posix &&
+      mv ansible_collections ..
+  ) >&2 || echo "verify: could not get the collection ansible.posix" >&2
+  rm -rf "$download"
+fi
 
 JAVA_HOME=$(find_jdk)
 export JAVA_HOME

@@ -3,6 +3,8 @@ package dev.plumb.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.plumb.Needs;
+import dev.plumb.value.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
 
 /** Finds the files that are written in a script language, and runs a linter on them. */
 final class Linter {
@@ -45,12 +48,18 @@ final class Linter {
    */
   static List<Path> files(String extension, String interpreter) throws IOException {
     List<String> exempt = Files.readAllLines(EXEMPT);
+    return withExempt(extension, interpreter).stream()
+        .filter(file -> !exempt.contains(file.toString()))
+        .toList();
+  }
+
+  static List<Path> withExempt(String extension, String interpreter) throws IOException {
     List<Path> found = new ArrayList<>();
     for (String place : PLACES) {
       try (Stream<Path> files = Files.walk(Path.of(place))) {
         files
             .filter(file -> Files.isRegularFile(file) && !Files.isSymbolicLink(file))
-            .filter(file -> !exempt.contains(file.toString()) && !isBuilt(file))
+            .filter(file -> !isBuilt(file))
             .filter(
                 file ->
                     file.toString().endsWith(extension)
@@ -77,6 +86,42 @@ final class Linter {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Runs a test's check, unless it has passed in any checkout with the same linter and inputs.
+   *
+   * @param inputs all files that the linter may read, also those that others include
+   */
+  static void unlessPassed(Class<?> test, String linter, List<Path> inputs, Executable check)
+      throws Throwable {
+    Needs.programs(linter);
+    String version = LabHosts.run(new ProcessBuilder(linter, "--version")).endedWith(0).out();
+    List<Path> files = new ArrayList<>(inputs);
+    files.addAll(List.of(EXEMPT, source(test), source(Linter.class)));
+    Path mark = mark(version, files);
+    if (!Files.exists(mark)) {
+      check.execute();
+      // A file may have been edited during the check.
+      if (mark.equals(mark(version, files))) {
+        Files.createDirectories(mark.getParent());
+        Files.writeString(mark, version);
+      }
+    }
+  }
+
+  private static Path source(Class<?> type) {
+    return Path.of("src/test/java", type.getName().replace('.', '/') + ".java");
+  }
+
+  private static Path mark(String version, List<Path> files) throws IOException {
+    StringBuilder all = new StringBuilder(version);
+    for (Path file : files) {
+      all.append("\0" + file + "\0").append(Files.readString(file, StandardCharsets.ISO_8859_1));
+    }
+    String cache =
+        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
+    return Path.of(cache, "plumb-ci/passed", Bytes.utf8(all.toString()).sha256().hex());
   }
 
   /** Fails with the output of the linter if it objects; skips the test if it is not installed. */

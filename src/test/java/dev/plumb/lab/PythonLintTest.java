@@ -20,7 +20,12 @@ class PythonLintTest {
   }
 
   @Test
-  void findsNothingWithMypy() throws Exception {
+  void findsNothingWithMypy() throws Throwable {
+    Linter.unlessPassed(
+        getClass(), "mypy", Linter.withExempt(".py", "python"), PythonLintTest::runMypy);
+  }
+
+  private static void runMypy() throws Exception {
     List<Path> sources = checkedFiles().stream().filter(f -> !f.startsWith("src/test")).toList();
     // Files of different directories may have the same module name.
     for (List<Path> files : sources.stream().collect(groupingBy(Path::getParent)).values()) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ShellcheckTest {
 
   private static final Path RESOURCES = Path.of("src/main/resources/dev/plumb");
+  private static final String SHELLS = "\\b(ba|da|k)?sh\\b";
   private static final Pattern PART = Pattern.compile("\\s*# (?:include|runs after) (\\S+\\.sh)");
 
   /**
@@ -31,7 +33,7 @@ class ShellcheckTest {
       "--exclude=SC1007,SC2015,SC2016,SC2030,SC2031,SC2317,SC2329,SC3013";
 
   @Test
-  void findsNothingInTheScriptsForHosts(@TempDir Path directory) throws Exception {
+  void findsNothingInTheScriptsForHosts(@TempDir Path directory) throws Throwable {
     List<Path> scripts = shellFiles().stream().filter(ShellcheckTest::isForHosts).toList();
     Set<Path> parts = new HashSet<>();
     for (Path script : scripts) {
@@ -47,20 +49,35 @@ class ShellcheckTest {
             .toList();
 
     assertThat(parts).contains(RESOURCES.resolve("remote/place.sh"));
-    Linter.findsNothing(List.of("shellcheck", "--format=gcc", "--shell=sh", IDIOMS), whole);
+    List<Path> inputs = Stream.concat(scripts.stream(), parts.stream().sorted()).toList();
+    Linter.unlessPassed(
+        getClass(),
+        "shellcheck",
+        inputs,
+        () ->
+            Linter.findsNothing(
+                List.of("shellcheck", "--format=gcc", "--shell=sh", IDIOMS), whole));
   }
 
   @Test
-  void findsNothingInOtherShellFiles() throws Exception {
+  void findsNothingInOtherShellFiles() throws Throwable {
     List<Path> files = shellFiles().stream().filter(file -> !isForHosts(file)).toList();
 
     assertThat(files).contains(Path.of("plumb"), Path.of(".ci/run"), Path.of("lab/lab"));
-    Linter.findsNothing(
-        List.of("shellcheck", "--external-sources", "--source-path=SCRIPTDIR:lab"), files);
+    List<Path> inputs = new ArrayList<>(Linter.withExempt(".sh", SHELLS));
+    inputs.removeIf(ShellcheckTest::isForHosts);
+    inputs.addAll(Linter.withExempt(".shellcheckrc", "shellcheck"));
+    Linter.unlessPassed(
+        getClass(),
+        "shellcheck",
+        inputs,
+        () ->
+            Linter.findsNothing(
+                List.of("shellcheck", "--external-sources", "--source-path=SCRIPTDIR:lab"), files));
   }
 
   private static List<Path> shellFiles() throws IOException {
-    return Linter.files(".sh", "\\b(ba|da|k)?sh\\b");
+    return Linter.files(".sh", SHELLS);
   }
 
   private static boolean isForHosts(Path file) {
