@@ -22,12 +22,17 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Tests tagged "lab" need root and three lab hosts; -DskipLab skips them. -->
     <skipLab>false</skipLab>
-    <!-- Runs of tests at the same time need separate summaries. -->
+    <!-- Runs of tests at the same time need separate summaries, or directories. -->
+    <tests.directory>${project.build.directory}</tests.directory>
     <tests.summary>failsafe-summary</tests.summary>
     <!-- Tests tagged "long" are too slow for every build; -DleftOut=none runs them too. -->
     <leftOut>long</leftOut>
     <!-- Tests tagged "process" start servers or JVMs. They run in "verify", like the unit tests tagged "slow". -->
     <laterTests>lab,process,slow</laterTests>
+    <!-- What Failsafe's two executions select, and how many labs run side by side. -->
+    <process.tags>(process | slow) &amp; !lab</process.tags>
+    <lab.tags>lab</lab.tags>
+    <lab.count>1</lab.count>
     <tests.java>${project.basedir}/src/build/tests/bin/java</tests.java>
     <tests.options>-Xmx1500m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -XX:-UsePerfData -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</tests.options>
     <!-- More JVMs than cores, because tests often wait for a process. -->
@@ -349,7 +354,8 @@
         <version>3.5.4</version>
         <configuration>
           <excludedGroups>${leftOut}</excludedGroups>
-          <summaryFile>${project.build.directory}/failsafe-reports/${tests.summary}.xml</summaryFile>
+          <reportsDirectory>${tests.directory}/failsafe-reports</reportsDirectory>
+          <summaryFile>${tests.directory}/failsafe-reports/${tests.summary}.xml</summaryFile>
           <includes>
             <include>**/*Test.java</include>
           </includes>
@@ -365,7 +371,7 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <groups>(process | slow) &amp; !lab</groups>
+              <groups>${process.tags}</groups>
               <jvm>${tests.java}</jvm>
             </configuration>
           </execution>
@@ -375,11 +381,11 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <groups>lab</groups>
-              <forkCount>1</forkCount>
+              <groups>${lab.tags}</groups>
+              <forkCount>${lab.count}</forkCount>
               <skipITs>${skipLab}</skipITs>
               <systemPropertyVariables>
-                <plumb.packaged>${release.packaged}</plumb.packaged>
+                <plumb.fork>-${surefire.forkNumber}</plumb.fork>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -714,7 +720,6 @@
       <properties>
         <!-- Debian's and docker's name for the architecture of the JDK, whose runtime the release contains. -->
         <release.architecture>${os.arch}</release.architecture>
-        <release.packaged>true</release.packaged>
         <release.name>plumb-${project.version}</release.name>
       </properties>
       <build>

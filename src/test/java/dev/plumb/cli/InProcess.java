@@ -24,8 +24,14 @@ public final class InProcess {
 
   /** The exit status. */
   public static int run(PrintStream out, String... args) {
-    Path here = Path.of("").toAbsolutePath();
-    return new Cli(TestEnvironments.of(out, out, false, System.getenv(), here, Optional.of(here)))
+    return runIn(Path.of(""), out, args);
+  }
+
+  /** The working directory gets the history of runs. */
+  public static int runIn(Path directory, PrintStream out, String... args) {
+    Optional<Path> home = Optional.of(Path.of("").toAbsolutePath());
+    return new Cli(
+            TestEnvironments.of(out, out, false, System.getenv(), directory.toAbsolutePath(), home))
         .run(args);
   }
 

@@ -6,15 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Undeclared units, accounts, members, keys and jobs become tasks. */
 @OnTheLab
+@NewHosts({"node1", "node2"})
+@Tag("gate")
 class AdoptLabTest {
 
   private static final String SITE =
@@ -49,44 +50,29 @@ class AdoptLabTest {
 
   @TempDir Path folder;
 
-  @AfterEach
-  void remove() {
-    for (String host : List.of("node1", "node2")) {
-      LabHosts.output(
-          host,
-          own(
-              "systemctl disable --now kept; crontab -u kept -r; sed -i /kept/d /etc/crontab; userdel -r kept; groupdel kept-team; rm -rf /etc/sudoers.d/kept /etc/systemd/system/kept*; systemctl daemon-reload"));
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"--no-lookahead", "--ansible"})
   void bringsAdditionsToAnotherHost(String option) throws IOException {
     Path site = Files.writeString(folder.resolve("site.yml"), SITE);
     plumb(0, "apply", option);
-    LabHosts.output("node1", own(ADD));
-    String state = LabHosts.output("node1", own(STATE));
+    LabHosts.output("node1", ADD);
+    String state = LabHosts.output("node1", STATE);
 
-    assertThat(plumb(6, "adopt", option, "-l", "node1", own("kept@laptop")))
-        .contains(own("It needs the account kept, which is undeclared too."));
-    assertThat(plumb(2, "adopt", option, "-l", "node1", "-C", own("user kept")))
-        .containsPattern(own("A new host lacks .*kept in docker"))
-        .containsPattern(own("A new host lacks .*kept@laptop"));
-    assertThat(plumb(0, "adopt", option, "-l", "node1", "*kept*", own("/etc/sudoers.d/kept")))
+    assertThat(plumb(6, "adopt", option, "-l", "node1", "kept@laptop"))
+        .contains("It needs the account kept, which is undeclared too.");
+    assertThat(plumb(2, "adopt", option, "-l", "node1", "-C", "user kept"))
+        .containsPattern("A new host lacks .*kept in docker")
+        .containsPattern("A new host lacks .*kept@laptop");
+    assertThat(plumb(0, "adopt", option, "-l", "node1", "*kept*", "/etc/sudoers.d/kept"))
         .contains("would also run on node2.", "Passwords are not adopted", "Adopted 10 of 10")
         .doesNotContain("abcdefghij");
     Files.writeString(site, "- import_playbook: adopted-node1.yml\n", StandardOpenOption.APPEND);
 
     assertThat(plumb(0, "check", option, "-l", "node1", "--undeclared"))
         .doesNotContainPattern("undeclared .*kept");
-    assertThat(LabHosts.output("node1", own(STATE))).isEqualTo(state);
+    assertThat(LabHosts.output("node1", STATE)).isEqualTo(state);
     plumb(0, "apply", option);
-    assertThat(LabHosts.output("node2", own(STATE))).isEqualTo(state);
-  }
-
-  /** The hosts record that the project of an earlier run declares that run's names. */
-  private String own(String text) {
-    return text.replace("kept", "kept" + Integer.toHexString(folder.hashCode()));
+    assertThat(LabHosts.output("node2", STATE)).isEqualTo(state);
   }
 
   private String plumb(int status, String command, String... words) {

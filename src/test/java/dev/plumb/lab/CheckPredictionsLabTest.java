@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * nothing else but what it reports as unknown. For more of them: {@code -Dplumb.playbooks=100}.
  */
 @OnTheLab
+@NewHosts("node0")
 @Tag("long")
 class CheckPredictionsLabTest {
 
@@ -44,19 +44,13 @@ class CheckPredictionsLabTest {
           "iptables: {chain: FORWARD, comment: TEXT, jump: ACCEPT}",
           "iptables: {chain: FORWARD, comment: TEXT, jump: ACCEPT, state: absent}");
 
-  static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("plumb.playbooks", 10));
-  }
-
-  @AfterAll
-  static void replaceHost() {
-    LabHosts.lab("reset", "node0").endedWith(0);
+  static List<Integer> seeds() {
+    return Turn.select(IntStream.range(0, Integer.getInteger("plumb.playbooks", 10)).boxed());
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void matchWhatAnApplyChanges(int seed, @TempDir Path folder) throws IOException {
-    replaceHost();
     List<String> generated = new DependentTasks(folder, Path.of("/srv"), seed).next(16, SYSTEM);
     String tasks =
         IntStream.range(0, generated.size())

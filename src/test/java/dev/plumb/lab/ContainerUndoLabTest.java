@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Containers after an undo, with the real docker, compose and registry. */
-@OnTheLab
+@OnTheLab(
+    hosts = "node1",
+    packages = {"docker.io", "busybox-static", "docker-registry"})
 @Tag("long")
 class ContainerUndoLabTest {
 
@@ -37,23 +38,9 @@ class ContainerUndoLabTest {
     output(
         HOST,
         """
-        set -e; export DEBIAN_FRONTEND=noninteractive
-        apt-get -qq update; apt-get -qqy --no-install-recommends install busybox-static docker-registry
-        command -v docker || apt-get -qqy install docker.io
-        grep -q trixie /etc/os-release && apt-get -qqy install docker-compose
+        set -e
         echo '{version: 0.1, storage: {inmemory: {}}, http: {addr: "localhost:5000"}}' >/etc/docker/registry/config.yml
         systemctl restart docker-registry; systemctl start docker
-        """);
-    output(
-        HOST,
-        """
-        docker compose version && exit
-        # Debian 12 has only version 1, so the program comes from the package of Debian 13.
-        set -e; cd $(mktemp -d); mkdir -p lists/partial
-        awk '$1 == "deb" { print "deb", $2, "trixie main"; exit }' /etc/apt/sources.list >sources.list
-        set -- -o Dir::Etc::sourcelist=$PWD/sources.list -o Dir::Etc::sourceparts=- -o Dir::State::lists=$PWD/lists -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=
-        apt-get "$@" update; apt-get "$@" download docker-compose; dpkg-deb -x docker-compose_*.deb package
-        install -D "$(find package -type f -name docker-compose -size +1M)" /usr/local/lib/docker/cli-plugins/docker-compose
         """);
     output(
         HOST,
@@ -67,16 +54,26 @@ class ContainerUndoLabTest {
             .formatted(IMAGE));
   }
 
+  private static void installCompose() {
+    output(
+        HOST,
+        """
+        docker compose version && exit
+        grep -q trixie /etc/os-release && exec apt-get -qqy install docker-compose
+        # Debian 12 has only version 1, so the program comes from the package of Debian 13.
+        set -e; cd $(mktemp -d); mkdir -p lists/partial
+        awk '$1 == "deb" { print "deb", $2, "trixie main"; exit }' /etc/apt/sources.list >sources.list
+        set -- -o Dir::Etc::sourcelist=$PWD/sources.list -o Dir::Etc::sourceparts=- -o Dir::State::lists=$PWD/lists -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=
+        apt-get "$@" update; apt-get "$@" download docker-compose; dpkg-deb -x docker-compose_*.deb package
+        install -D "$(find package -type f -name docker-compose -size +1M)" /usr/local/lib/docker/cli-plugins/docker-compose
+        """);
+  }
+
   @AfterEach
   void remove() {
     output(
         HOST,
         "docker ps -aq -f name=shop | xargs -r docker rm -fv; docker network ls -qf name=shop | xargs -r docker network rm; rm -rf /srv/shop");
-  }
-
-  @AfterAll
-  static void stop() {
-    output(HOST, "systemctl disable --now docker-registry");
   }
 
   private LabHosts.Ran plumb(String... words) {
@@ -87,6 +84,9 @@ class ContainerUndoLabTest {
    * @param tasks the last line is a handler if it begins with its name
    */
   private LabHosts.Ran apply(String tasks, String... more) throws IOException {
+    if (tasks.contains("compose")) {
+      installCompose();
+    }
     Files.writeString(
         folder.resolve("plumb.yml"), "keep_undo: 5\ninventory: " + LabHosts.inventory());
     Files.writeString(
@@ -263,6 +263,7 @@ class ContainerUndoLabTest {
   }
 
   @Test
+  @Tag("gate")
   void takesEachChangeOfAContainerBackInTurn() throws IOException {
     output(HOST, "docker network create shop-a; docker network create shop-b");
     String task =

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A daemon on two hosts, whose settings are shell commands that run before it serves. */
 @OnTheLab
+@NewHosts({"node1", "node2"})
 class DaemonFallbackLabTest {
 
   private static final String PLAY =
@@ -75,17 +75,8 @@ class DaemonFallbackLabTest {
     return error.replaceAll("\\s+", " ");
   }
 
-  @AfterEach
-  void remove() {
-    for (String host : List.of("node1", "node2")) {
-      output(
-          host,
-          "systemctl disable --now sample; systemctl reset-failed sample; rm -rf /etc/sample.conf"
-              + " /etc/systemd/system/sample.service* /var/lib/plumb/daemons/sample.*; systemctl daemon-reload");
-    }
-  }
-
   @Test
+  @Tag("gate")
   void restoresTheFilesOfADaemonThatHitsItsStartLimit() {
     apply().endedWith(0);
 
@@ -126,6 +117,7 @@ class DaemonFallbackLabTest {
 
   @Tag("long")
   @Test
+  @Tag("gate")
   void returnsToTheLastFilesThatWorked() {
     apply().endedWith(0);
     apply("{setting: ': second'}").endedWith(0);

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Safe applies that run validators on the real files, because their check has had no verdict. */
 @OnTheLab
+@NewHosts("node2")
 class DueValidationLabTest {
 
   private static final String HOST = "node2";
@@ -20,17 +20,8 @@ class DueValidationLabTest {
   private static final String JOB =
       "- {name: job, copy: {dest: /etc/cron.d/due, mode: '0644', content: \"@daily duke %s\\n\"}}\n";
   private static final String ACCOUNT = "- shell: echo duke | xargs useradd\n";
-  private static final String INSTALL =
-      "apt-get update && apt-get install -y --no-install-recommends ";
 
   @TempDir Path folder;
-
-  @AfterEach
-  void cleanUp() {
-    output(
-        HOST,
-        "systemctl stop due; userdel duke; rm -rf /etc/cron.d/due /srv/due* /etc/systemd/system/due*; systemctl daemon-reload; systemctl reset-failed");
-  }
 
   private String apply(int status, String tasks) {
     return LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(status).out();
@@ -60,6 +51,8 @@ class DueValidationLabTest {
   }
 
   @Test
+  @NewHosts({"node1", "node2"})
+  @Tag("gate")
   void stopsARollingPlayAtTheFirstRejection() throws IOException {
     Path play =
         Files.writeString(
@@ -76,6 +69,7 @@ class DueValidationLabTest {
   }
 
   @Test
+  @Tag("gate")
   void namesTheWayOutOfAnEarlyRejection() {
     assertThat(apply(3, JOB.formatted("true")))
         .contains("If the files are right, apply them with --no-safe.", "Validations: 1 failed.");
@@ -126,33 +120,30 @@ class DueValidationLabTest {
 
   @Tag("long")
   @Test
+  @NewHosts(value = "node2", packages = "nginx-light")
+  @Tag("gate")
   void keepsARunningServiceFromFilesThatItWouldFailAt() {
-    output(HOST, INSTALL + "nginx-light && systemctl start nginx");
     String site =
         COMMAND
             + "- copy: {dest: /etc/nginx/conf.d/due.conf, content: \"include /srv/due.conf;\\n\"}\n";
     String process = "systemctl show -p MainPID nginx";
-    try {
-      String before = output(HOST, process);
-      assertThat(apply(3, site + "- service: {name: nginx, state: restarted}"))
-          .contains("/srv/due.conf", "The service still runs", "Validations: 1 failed.");
-      assertThat(output(HOST, process)).isEqualTo(before);
+    String before = output(HOST, process);
+    assertThat(apply(3, site + "- service: {name: nginx, state: restarted}"))
+        .contains("/srv/due.conf", "The service still runs", "Validations: 1 failed.");
+    assertThat(output(HOST, process)).isEqualTo(before);
 
-      output(HOST, "test ! -e /etc/nginx/conf.d/due.conf");
-      assertThat(
-              apply(
-                  0,
-                  site
-                      + """
-    - {service: {name: nginx, state: reloaded}, ignore_errors: true}
-    - systemd: {name: nginx, state: reloaded, no_block: true}
-    - command: systemctl start nginx
-    - shell: cd /srv && touch due.conf && systemctl reload nginx
-    """))
-          .contains("Validations: 1 passed.");
-    } finally {
-      output(HOST, "rm -f /etc/nginx/conf.d/due.conf; apt-get purge -y --autoremove nginx-light");
-    }
+    output(HOST, "test ! -e /etc/nginx/conf.d/due.conf");
+    assertThat(
+            apply(
+                0,
+                site
+                    + """
+  - {service: {name: nginx, state: reloaded}, ignore_errors: true}
+  - systemd: {name: nginx, state: reloaded, no_block: true}
+  - command: systemctl start nginx
+  - shell: cd /srv && touch due.conf && systemctl reload nginx
+  """))
+        .contains("Validations: 1 passed.");
   }
 
   @Tag("long")

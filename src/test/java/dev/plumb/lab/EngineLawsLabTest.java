@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tasks that depend on users, mounts, units and time, and a sample of generated playbooks. */
+/** Tasks that depend on users, mounts, units and time. */
 @OnTheLab
 class EngineLawsLabTest {
   private static final String HOST = "node0";
@@ -35,18 +35,6 @@ class EngineLawsLabTest {
 
   private void apply(String tasks) {
     LabHosts.apply(folder, HOST, tasks, "--ansible").endedWith(0);
-  }
-
-  @Test
-  void holdForGeneratedPlaybooks() {
-    LabHosts.shows(
-        "engine/laws/laws", "--hosts", "0-19", "--undo", "0-7", "--prune", "0-3", "--team", "0-5");
-  }
-
-  @Test
-  void holdOnAFleet() {
-    // In seed 50, plays of different units declare the same thing.
-    LabHosts.shows("engine/laws/laws", "--fleet", "0-7,50");
   }
 
   @Test

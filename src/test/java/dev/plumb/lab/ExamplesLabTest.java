@@ -13,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,14 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code examples/module-java} as a project outside this tree: built against the artifacts that
  * this build made, and used on the lab.
  */
-@OnTheLab
+@OnTheLab(hosts = "node0")
 class ExamplesLabTest {
 
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final String VERSION = "0.7.0";
 
   @TempDir static Path folder;
-  private static String before = "";
 
   @BeforeAll
   static void buildsTheExample() throws IOException, InterruptedException {
@@ -46,13 +44,7 @@ class ExamplesLabTest {
             "-Dplumb.version=" + VERSION,
             "verify");
     built.endedWith(0);
-    before = on("node0", "systemctl get-default").endedWith(0).out().strip();
     on("node0", "systemctl set-default graphical.target").endedWith(0);
-  }
-
-  @AfterAll
-  static void restoresTheTarget() {
-    on("node0", "systemctl set-default " + before).endedWith(0);
   }
 
   @Test

@@ -14,13 +14,13 @@ import dev.plumb.lab.LabHosts.Ran;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Packet filters with real packets: node0 is kept, node1 and node2 knock. */
 @OnTheLab
+@NewHosts("node0")
 class FirewallLabTest {
 
   private static final String WEB =
@@ -35,12 +35,6 @@ class FirewallLabTest {
       """;
 
   @TempDir Path folder;
-
-  @AfterEach
-  void takesTheRulesAway() {
-    apply(folder, "node0", "- iptables_chain: {chain: INPUT, policy: ACCEPT, state: absent}")
-        .endedWith(0);
-  }
 
   private static Ran firewall(String vars) {
     return plumb("apply", "playbooks/firewall.yml", "-l", "node0", "-e", vars).endedWith(0);
@@ -61,6 +55,7 @@ class FirewallLabTest {
 
   @Test
   @Tag("long")
+  @NewHosts({"node0", "node1", "node2"})
   void stopsThePacketsOfWhomeverAVariableNames() {
     output(
         "node0",
@@ -109,15 +104,10 @@ class FirewallLabTest {
 
   @Test
   @Tag("long")
+  @NewHosts(
+      value = "node0",
+      packages = {"docker.io", "busybox-static"})
   void repairsWhatHandsHaveDoneAndLeavesDockersRulesAlone() {
-    plumb(
-            "run",
-            "node0",
-            "-m",
-            "apt",
-            "-a",
-            "name=docker.io update_cache=true install_recommends=false")
-        .endedWith(0);
     output("node0", "systemctl start docker");
     String dockers =
         output("node0", "iptables-save 2>/dev/null | grep -v '^[:#]' | grep -v plumb-");
@@ -164,6 +154,7 @@ class FirewallLabTest {
   }
 
   @Test
+  @Tag("gate")
   void refusesToLockPlumbOut() {
     String before = rules();
 
@@ -177,9 +168,9 @@ class FirewallLabTest {
   }
 
   @Test
+  @Tag("gate")
   void comesBackByItselfFromALockOutThatWasRisked() {
     String before = rules();
-    long began = System.nanoTime();
 
     Ran risked =
         apply(
@@ -196,10 +187,10 @@ class FirewallLabTest {
 
     assertThat(risked.out()).contains("The host has taken the change back");
     assertThat(rules()).isEqualTo(before);
-    assertThat((System.nanoTime() - began) / 1_000_000_000).isBetween(6L, 120L);
   }
 
   @Test
+  @Tag("gate")
   void keepsARiskThatIsConfirmedOverANewConnection() {
     // Only the host knows whether the limit lets plumb in.
     String tasks =

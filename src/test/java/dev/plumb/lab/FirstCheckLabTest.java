@@ -1,25 +1,16 @@
 package dev.plumb.lab;
 
-import static dev.plumb.lab.LabHosts.lab;
 import static dev.plumb.lab.LabHosts.plumb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first check of the web server of {@code examples}, on a new host. */
-@OnTheLab
+@OnTheLab(hosts = "node0")
 @Tag("long")
 class FirstCheckLabTest {
-
-  @BeforeAll
-  @AfterAll
-  static void reset() {
-    lab("reset", "node0").endedWith(0);
-  }
 
   /** Returns each property with its new value, and the lines of the diffs. */
   private static List<String> work(String output) {

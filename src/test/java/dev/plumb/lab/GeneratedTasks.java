@@ -51,11 +51,13 @@ final class GeneratedTasks {
 
   private GeneratedTasks() {}
 
-  /** The modules that tasks are generated for, or those of {@code -Dplumb.modules=A,B}. */
+  /** The modules of this {@link Turn}, or those of {@code -Dplumb.modules=A,B}. */
   static Stream<String> modules() {
     String only = System.getProperty("plumb.modules", "");
-    return CHOICES.keySet().stream()
-        .filter(module -> only.isEmpty() || List.of(only.split(",")).contains(module));
+    Stream<String> all = CHOICES.keySet().stream();
+    return only.isEmpty()
+        ? Turn.select(all).stream()
+        : all.filter(List.of(only.split(","))::contains);
   }
 
   static String text(String name) {
@@ -194,11 +196,6 @@ final class GeneratedTasks {
   static String withFreeMarker(String results) {
     return results.replaceAll(
         "\\{\\{ (\\S+) \\| default\\('-'\\) \\| to_json }}", "\\${to_json($1!'-')}");
-  }
-
-  /** Removes the invalid sources of apt, with which other tests could install nothing. */
-  static void removeSources(String host) {
-    LabHosts.output(host, "grep -rl 127.0.0.1:8099/ /etc/apt/sources.list.d | xargs -r rm");
   }
 
   /** Puts the host into the state that the tasks begin with, without plumb. */

@@ -11,7 +11,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +22,19 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tasks with random arguments from a fixed seed: a check predicts what an apply changes, and a
  * second apply changes nothing, however the host spells what the task declares.
  */
-@OnTheLab
+@OnTheLab(
+    hosts = "node0",
+    packages = {
+      "acl",
+      "git",
+      "libcap2-bin",
+      "unzip",
+      "zip",
+      "xz-utils",
+      "python3-apt",
+      "python3-venv",
+      "python3-setuptools"
+    })
 @Tag("long")
 class GeneratedTasksLabTest {
 
@@ -46,11 +57,6 @@ class GeneratedTasksLabTest {
   /** All but systemd, which is another name of service. */
   static Stream<String> modules() {
     return GeneratedTasks.modules().filter(module -> !module.equals("systemd"));
-  }
-
-  @AfterAll
-  static void removeSources() {
-    GeneratedTasks.removeSources("node0");
   }
 
   @AfterEach

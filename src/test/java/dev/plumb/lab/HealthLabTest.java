@@ -4,9 +4,7 @@ import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services that run but do not work, and daemons that look like jobs, with the real programs. */
 @OnTheLab
+@NewHosts("node0")
 @Tag("long")
 class HealthLabTest {
 
@@ -24,32 +23,15 @@ class HealthLabTest {
 
   @TempDir Path folder;
 
-  @BeforeAll
-  static void install() {
+  @BeforeEach
+  void prepare() {
     output(
         HOST,
         """
-        set -e; export DEBIAN_FRONTEND=noninteractive
-        apt-get -qq update; apt-get -qqy --no-install-recommends install busybox-static nginx haproxy postgresql libpam-systemd curl
-        command -v docker || apt-get -qqy install docker.io
+        set -e; mkdir /srv/health; command -v docker || exit 0
         systemctl start docker; root=$(mktemp -d); mkdir $root/bin; cp /bin/busybox $root/bin; chroot $root /bin/busybox --install -s /bin
-        tar -C $root -c bin | docker import - health; rm -r $root; mkdir -p /srv/health
+        tar -C $root -c bin | docker import - health; rm -r $root
         """);
-  }
-
-  @AfterEach
-  void remove() {
-    output(
-        HOST,
-        """
-        docker rm -f shop; systemctl stop 'shop*'; rm -f /run/systemd/system/shop* /etc/nginx/conf.d/shop.conf /srv/health/*
-        systemctl daemon-reload; systemctl reset-failed
-        """);
-  }
-
-  @AfterAll
-  static void stop() {
-    output(HOST, "systemctl disable --now nginx haproxy postgresql; docker rmi health");
   }
 
   private String safely(int status, String tasks) {
@@ -73,6 +55,9 @@ class HealthLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "- command: docker restart shop"})
+  @NewHosts(
+      value = "node0",
+      packages = {"docker.io", "busybox-static"})
   void takesBackWhatMakesAContainerUnhealthy(String restart) {
     container("good", "--health-interval 4s --health-retries 3", "healthy");
 
@@ -89,6 +74,9 @@ class HealthLabTest {
     "good, --health-interval 2s, healthy",
     "good, --health-interval 1h, starting"
   })
+  @NewHosts(
+      value = "node0",
+      packages = {"docker.io", "busybox-static"})
   void acceptsTheRestartOfAContainerThatIsAsWellAsBefore(
       String content, String options, String status) {
     container(content, options, status);
@@ -97,6 +85,10 @@ class HealthLabTest {
   }
 
   @Test
+  @NewHosts(
+      value = "node0",
+      packages = {"docker.io", "busybox-static"})
+  @Tag("gate")
   void findsAContainerOfADockerdWithAnotherPidFile() {
     container("good", "--health-interval 1s", "healthy");
     output(HOST, "mv /run/docker.pid /run/docker.other");
@@ -109,6 +101,9 @@ class HealthLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"systemctl restart shop", "docker restart shop"})
+  @NewHosts(
+      value = "node0",
+      packages = {"docker.io", "busybox-static"})
   void acceptsAWorkerThatEndsNormallyEveryFewSeconds(String restart) {
     output(
         HOST,
@@ -145,6 +140,8 @@ class HealthLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"service: {name: nginx, state: reloaded}", "command: nginx -s reload"})
+  @NewHosts(value = "node0", packages = "nginx-light")
+  @Tag("gate")
   void takesBackWhatNginxRejects(String reload) {
     String site = "/etc/nginx/conf.d/shop.conf";
     output(HOST, "echo 'server { listen 8392; }' >" + site + "; systemctl restart nginx; sleep 1");
@@ -171,6 +168,9 @@ class HealthLabTest {
     "'events { worker_connections 9; }', docker exec -it shop nginx -s reload, false",
     "'events { worker_connections 9; }', docker exec shop nginx -s reload, false"
   })
+  @NewHosts(
+      value = "node0",
+      packages = {"docker.io", "busybox-static", "nginx-light"})
   void undoesAFailedReloadOfAContainerOnlyIfItsFilesAreWrong(
       String text, String reload, boolean isWrong) {
     output(
@@ -197,6 +197,7 @@ class HealthLabTest {
   }
 
   @Test
+  @NewHosts(value = "node0", packages = "nginx-light")
   void blamesThePackageThatHasBroughtAService() {
     output(HOST, "apt-get -qqy purge 'apache2*'; systemctl restart nginx");
     String tasks = "- {name: php, apt: {name: libapache2-mod-php, install_recommends: true}}\n";
@@ -212,6 +213,7 @@ class HealthLabTest {
   }
 
   @Test
+  @NewHosts(value = "node0", packages = "haproxy")
   void takesBackWhatHaproxyRejects() {
     output(HOST, "systemctl restart haproxy");
     String reload = "- service: {name: haproxy, state: reloaded}";
@@ -229,6 +231,7 @@ class HealthLabTest {
     "postgresql.conf, work_mem = lots, 3",
     "postgresql.conf, shared_buffers = 64MB, 0"
   })
+  @NewHosts(value = "node0", packages = "postgresql")
   void judgesAReloadOfPostgresql(String file, String line, int status) {
     String path = output(HOST, "systemctl restart postgresql; ls /etc/postgresql/*/main/" + file);
     String tasks =
@@ -250,6 +253,7 @@ class HealthLabTest {
         "ExecStart=/bin/sleep 1d",
         "Type=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/true"
       })
+  @Tag("gate")
   void takesBackWhatFailsExecReload(String start) {
     output(
         HOST,
@@ -273,6 +277,9 @@ class HealthLabTest {
         "{systemd: {name: shop, state: restarted, scope: user}, become: true, become_user: deploy}",
         "shell: runuser -u deploy -- env XDG_RUNTIME_DIR=/run/user/$(id -u deploy) systemctl --user restart shop"
       })
+  @NewHosts(
+      value = "node0",
+      packages = {"libpam-systemd", "dbus-user-session"})
   void takesBackTheFailureOfAUsersUnit(String restart) {
     String manager = "systemctl --user -M deploy@ ";
     output(

@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -28,15 +28,31 @@ import org.junit.jupiter.api.io.TempDir;
  * the host as an undisturbed one does.
  *
  * <p>Properties: {@code plumb.cases}, a regular expression; {@code plumb.seed}; {@code
- * plumb.moments}; {@code plumb.signal}; {@code plumb.host}; and {@code plumb.keep}, which keeps the
- * prepared host for the next run.
+ * plumb.moments}; {@code plumb.signal}; and {@code plumb.keep}, which takes the prepared host of a
+ * lab that is up.
  */
-@OnTheLab
+@OnTheLab(
+    hosts = "node1",
+    packages = {
+      "git",
+      "zip",
+      "unzip",
+      "gpg",
+      "acl",
+      "locales",
+      "python3-venv",
+      "busybox-static",
+      "postgresql",
+      "mariadb-server",
+      "docker.io",
+      "debconf-utils"
+    })
 @Tag("long")
 class InterruptionsLabTest {
 
-  private static final String HOST = System.getProperty("plumb.host", "node1");
+  private static final String HOST = "node1";
   private static final int MOMENTS = Integer.getInteger("plumb.moments", 10);
+  private static final List<Integer> PARTS = Turn.select(IntStream.range(0, MOMENTS).boxed());
   private static final String SIGNAL = System.getProperty("plumb.signal", "TERM");
   private static final String FUNCTIONS =
       ". /root/interruptions.sh; . /root/interruptions-programs.sh; ";
@@ -61,13 +77,6 @@ class InterruptionsLabTest {
         "FROM cut-base\nCOPY Dockerfile /\nLABEL cut=1\n");
     ProcessBuilder tar = new ProcessBuilder("tar", "-cf", "tree.tar", "tree");
     assertThat(tar.directory(folder.toFile()).start().waitFor()).isZero();
-  }
-
-  @AfterAll
-  static void reset() {
-    if (!Boolean.getBoolean("plumb.keep")) {
-      LabHosts.lab("reset", HOST).endedWith(0);
-    }
   }
 
   @TestFactory
@@ -118,10 +127,10 @@ class InterruptionsLabTest {
       int length = Integer.parseInt(expected.removeFirst());
       Random random = new Random(Long.getLong("plumb.seed", 1) + name.hashCode());
       int failed = 0;
-      for (int i = 0, attempts = 0; i < MOMENTS; attempts++) {
+      for (int i = 0, attempts = 0; i < PARTS.size(); attempts++) {
         assertThat(attempts).as("attempts to interrupt %s", name).isLessThan(4 * MOMENTS + 4);
         // One moment in each equal part of the task.
-        int moment = 1 + (int) ((i + random.nextDouble()) * length / MOMENTS);
+        int moment = 1 + (int) ((PARTS.get(i) + random.nextDouble()) * length / MOMENTS);
         onHost(begin(moment));
         LabHosts.Ran first = apply();
         LabHosts.Ran second = apply("--lock-timeout", "120");
@@ -141,7 +150,7 @@ class InterruptionsLabTest {
         }
       }
       System.out.printf(
-          "%s: %d moments, %d of which failed the first apply%n", name, MOMENTS, failed);
+          "%s: %d moments, %d of which failed the first apply%n", name, PARTS.size(), failed);
     }
 
     private static List<String> differences(List<String> expected, List<String> found) {

@@ -28,6 +28,9 @@ public final class LabHosts {
 
   static final String NAME = name();
 
+  /** An undo reads the history in its working directory, which must not have other tests' runs. */
+  private static final Path WORKING_DIRECTORY = Path.of("target/projects", NAME);
+
   private LabHosts() {}
 
   /** Each JVM of a run has its own lab. */
@@ -41,6 +44,7 @@ public final class LabHosts {
   /** Leaves the lab with only these hosts, all new. Packages come from a kept layer. */
   static void replace(String release, List<String> hosts, List<String> packages) {
     lab("down").endedWith(0);
+    run(new ProcessBuilder("rm", "-rf", WORKING_DIRECTORY.toString())).endedWith(0);
     if (!packages.isEmpty()) {
       List<String> words = new ArrayList<>(List.of("packages", "--release", release));
       hosts.forEach(host -> words.addAll(List.of("--host", host)));
@@ -170,9 +174,14 @@ public final class LabHosts {
     List<String> words = new ArrayList<>(List.of(arguments));
     words.addAll(List.of("-i", inventory.toString()));
     ByteArrayOutputStream said = new ByteArrayOutputStream();
+    boolean needsCheckout =
+        words.stream().anyMatch(word -> word.matches("(playbooks|examples|src|bench)/.*"));
+    WORKING_DIRECTORY.toFile().mkdirs();
     int status =
-        InProcess.run(
-            new PrintStream(said, true, StandardCharsets.UTF_8), words.toArray(String[]::new));
+        InProcess.runIn(
+            needsCheckout ? Path.of("") : WORKING_DIRECTORY,
+            new PrintStream(said, true, StandardCharsets.UTF_8),
+            words.toArray(String[]::new));
     return new Ran(status, said.toString(StandardCharsets.UTF_8));
   }
 

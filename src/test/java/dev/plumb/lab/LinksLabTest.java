@@ -12,11 +12,13 @@ import dev.plumb.lab.LabHosts.Ran;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links with real packets between namespaces of node1. */
 @OnTheLab
+@NewHosts("node1")
 class LinksLabTest {
 
   private static final String PAIRS =
@@ -128,6 +130,7 @@ class LinksLabTest {
   }
 
   @Test
+  @Tag("gate")
   void areNotTakenFromUnderPlumb() {
     String before = output("node1", "ip -o addr show host0; ip route");
 

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @OnTheLab
+@NewHosts({"node0", "node1", "node2"})
 class LoginGuardLabTest {
 
   private static final String STATE =
@@ -33,6 +35,7 @@ class LoginGuardLabTest {
   }
 
   @Test
+  @Tag("gate")
   void restoresWhatPreventsALogin() throws IOException {
     List<String> before = states();
 
@@ -61,6 +64,8 @@ class LoginGuardLabTest {
   }
 
   @Test
+  @NewHosts("node0")
+  @Tag("gate")
   void protectsTheLoginRunsScriptsAndCopiesTreesWithoutTar() throws IOException {
     Path tree = Files.createDirectories(folder.resolve("tree/" + "long".repeat(30) + "/ü"));
     for (int i = 0; i < 12; i++) {
@@ -90,6 +95,7 @@ class LoginGuardLabTest {
   }
 
   @Test
+  @NewHosts("node0")
   void removesSeveralKeysInARow() throws IOException {
     output("node0", "printf 'ssh-rsa AAAA%s\\n' a b c >/run/several-keys");
 
@@ -106,6 +112,7 @@ class LoginGuardLabTest {
   }
 
   @Test
+  @Tag("gate")
   void keepsHarmlessAndAllowedChanges() throws IOException {
     try {
       apply(

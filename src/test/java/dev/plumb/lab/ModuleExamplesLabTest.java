@@ -14,14 +14,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies the examples of the modules' pages to new hosts, except those of not-run.txt. */
 @OnTheLab
+@NewHosts({"node0", "node1", "node2"})
 @Tag("long")
 class ModuleExamplesLabTest {
 
@@ -33,12 +32,6 @@ class ModuleExamplesLabTest {
   private static final String NETWORK = "192.168.199.";
 
   @TempDir Path directory;
-
-  @BeforeEach
-  @AfterEach
-  void replacesTheHosts() {
-    LabHosts.lab("reset").endedWith(0);
-  }
 
   @Test
   void succeedWithDebiansPrograms() throws IOException {

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The login at the end of a safe apply, under real packet filters. */
 @OnTheLab
+@NewHosts("node1")
 class NewLoginLabTest {
 
   private static final String HOST = "node1";
@@ -39,11 +39,6 @@ class NewLoginLabTest {
 
   @TempDir Path folder;
 
-  @AfterEach
-  void reset() {
-    LabHosts.lab("reset", HOST).endedWith(0);
-  }
-
   private LabHosts.Ran firewall(int port, String... options) throws IOException {
     Files.writeString(
         folder.resolve("rules"),
@@ -63,6 +58,7 @@ class NewLoginLabTest {
   }
 
   @Test
+  @Tag("gate")
   void undoesRulesThatCloseThePort() throws IOException {
     firewall(22, "--safe").endedWith(0);
 
@@ -72,6 +68,7 @@ class NewLoginLabTest {
   }
 
   @Test
+  @Tag("gate")
   void takesBackFirstRulesThatNoHandlerCanUnload() throws IOException {
     assertThat(firewall(2222, "--safe").endedWith(3).out())
         .contains("Packet filter restored", "the login on node1 failed, and works again.");
@@ -93,6 +90,7 @@ class NewLoginLabTest {
   }
 
   @Test
+  @Tag("gate")
   void keepsTheLastConnectionInSpiteOfAReset() {
     String tasks =
         "- command: iptables -A INPUT -p tcp --syn -j REJECT\n- meta: reset_connection\n- ping:";
@@ -112,6 +110,7 @@ class NewLoginLabTest {
 
   @Test
   @Tag("long")
+  @NewHosts({"node1", "node2"})
   void stopsARolloutThatEndsTheOpenConnectionToo() throws IOException {
     Path site =
         Files.writeString(
@@ -131,6 +130,7 @@ class NewLoginLabTest {
   }
 
   @Test
+  @Tag("gate")
   void opensThePortAgainAfterAnInterruption() throws Exception {
     Path site =
         Files.writeString(
@@ -151,6 +151,7 @@ class NewLoginLabTest {
   }
 
   @Test
+  @Tag("gate")
   void undoesAModeThatMakesSshdIgnoreTheKeys() {
     String tasks = "- {file: {path: /home/deploy, mode: '0777'}, become: true}";
 
@@ -199,6 +200,7 @@ class NewLoginLabTest {
   }
 
   @Test
+  @Tag("gate")
   void followsAPortThatMovesWithoutTheSettingsOfSshd() {
     String tasks =
         """
@@ -293,6 +295,7 @@ class NewLoginLabTest {
   }
 
   @Test
+  @Tag("gate")
   void undoesALockoutOfAKeyThatTheAgentStillHas() throws IOException {
     withAgent("", "{file: {path: /root, mode: '0777'}}").endedWith(3);
 

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Services that an apply leaves down, under the real systemd. */
 @OnTheLab
+@NewHosts("node2")
 class OutagesLabTest {
 
   private static final String HOST = "node2";
@@ -41,13 +41,6 @@ class OutagesLabTest {
         printf '[Unit]\\nBindsTo=shop.service\\nAfter=shop.service\\n[Service]\\nExecStart=/bin/sleep 1d\\n' >mailer.service
         systemctl daemon-reload; systemctl start shop mailer
         """);
-  }
-
-  @AfterEach
-  void remove() {
-    output(
-        HOST,
-        "systemctl stop shop mailer; systemctl reset-failed; cd /run/systemd/system; rm -f shop.service mailer.service /run/db.env; systemctl daemon-reload");
   }
 
   @Test
@@ -81,6 +74,7 @@ class OutagesLabTest {
   }
 
   @Test
+  @Tag("gate")
   void takesAnOutageBackAndStartsWhatNoTaskNames() {
     LabHosts.Ran apply = LabHosts.apply(folder, HOST, BREAK, "--ansible", "--undo-on-failure");
 
@@ -90,6 +84,7 @@ class OutagesLabTest {
   }
 
   @Test
+  @Tag("gate")
   void startsWhatACommandHasStoppedForATaskThatFails() {
     String tasks =
         "- command: systemctl stop mailer\n- command: 'false'\n- command: systemctl start mailer";
@@ -99,6 +94,7 @@ class OutagesLabTest {
   }
 
   @Test
+  @Tag("gate")
   void hidesALogThatMayQuoteATaskWithNoLog() {
     output(HOST, "echo 'cat /run/db.env; exit 1' >/run/shop.new; mv /run/shop.new /run/shop.sh");
     String tasks =
@@ -117,6 +113,7 @@ class OutagesLabTest {
       copy: {dest: /run/db.env, content: hunter2}    | started with --token ********
       command: {cmd: 'false', creates: /run/db.env} | Its log is hidden
       """)
+  @Tag("gate")
   void keepsAFileWithNoLogThatIsInSyncOutOfTheLog(String task, String shown) {
     output(
         HOST,
@@ -142,6 +139,8 @@ class OutagesLabTest {
 
   @Test
   @Tag("long")
+  @NewHosts({"node1", "node2"})
+  @Tag("gate")
   void stopsARepairAtADeadService() throws IOException {
     Files.writeString(
         folder.resolve("site.yml"),
@@ -219,6 +218,7 @@ class OutagesLabTest {
   /** {@code -Dplumb.record=true} writes the output. */
   @Test
   @Tag("long")
+  @NewHosts({"node0", "node1", "node2"})
   void printsWhatTheGuideShows() throws IOException {
     Path file = Path.of("docs/safe-apply.md");
     String page = Files.readString(file);

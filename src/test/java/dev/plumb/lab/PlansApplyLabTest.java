@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * plan and its apply, and its twin node1 a plain apply. {@code -Dplumb.cases=REGEX} selects cases,
  * and {@code -Dplumb.launcher=FILE} runs another plumb.
  */
-@OnTheLab
+@OnTheLab(hosts = {"node0", "node1"})
 class PlansApplyLabTest {
 
   private static final List<String> TWINS = List.of("node0", "node1");
@@ -45,6 +45,7 @@ class PlansApplyLabTest {
   private String inventory = "";
 
   @TestFactory
+  @Tag("gate")
   Stream<DynamicTest> appliesThePlansOfASample() throws IOException {
     return tests(SavedPlanCase.all().stream().filter(each -> each.has("sample")));
   }
@@ -193,8 +194,10 @@ class PlansApplyLabTest {
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     int status =
-        InProcess.run(
-            new PrintStream(out, true, StandardCharsets.UTF_8), words.toArray(String[]::new));
+        InProcess.runIn(
+            directory,
+            new PrintStream(out, true, StandardCharsets.UTF_8),
+            words.toArray(String[]::new));
     return new Ran(status, out.toString(StandardCharsets.UTF_8));
   }
 

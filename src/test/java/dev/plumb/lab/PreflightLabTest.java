@@ -40,7 +40,6 @@ class PreflightLabTest {
   @BeforeAll
   void useTheLabsSources(@TempDir Path temporary) throws IOException {
     folder = temporary;
-    LabHosts.lab("reset").endedWith(0);
     sources = new LabSources();
     proxy = new LabSources();
     inventory = LabHosts.inventory();
@@ -59,10 +58,9 @@ class PreflightLabTest {
   }
 
   @AfterAll
-  void restoreTheHosts() {
+  void closeTheSources() {
     sources.close();
     proxy.close();
-    LabHosts.lab("reset").endedWith(0);
   }
 
   @Test

@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each protection once, through the launcher, with the settings that {@code init} writes. */
 @OnTheLab
+@NewHosts("node0")
+@Tag("gate")
 class ProtectionsLabTest {
 
   private static final String HOST = "node0";
@@ -49,7 +52,6 @@ class ProtectionsLabTest {
   }
 
   private void applyAndEdit(String site) throws IOException {
-    LabHosts.lab("reset", HOST).endedWith(0);
     plumb(0, "apply site.yml");
     Files.writeString(project.resolve("site.yml"), site);
   }

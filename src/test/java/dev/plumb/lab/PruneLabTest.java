@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a prune must leave as it is on a real host, and what it removes in one command. */
 @OnTheLab
+@NewHosts("node2")
 class PruneLabTest {
 
   private static final String HOST = "node2";
@@ -19,17 +20,6 @@ class PruneLabTest {
       "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDZQuPeGe5yUisSPwzhoaX1mAulbzMmb5jGrzsApAGK";
 
   @TempDir Path folder;
-
-  @AfterEach
-  void remove() {
-    on(
-        """
-        systemctl disable --now prune-shop prune-store; systemctl stop 'prune-*' 'snap.prune.*'; userdel -r pruned
-        rm -rf /srv/prune /home/pruned /var/lib/snapd /var/lib/cloud /etc/cron.allow /etc/sudoers.d/90-cloud-init-users
-        rm -f /etc/systemd/system/prune-* /etc/systemd/system/snap?prune* /etc/ssh/sshd_config.d/prune.conf /etc/nginx/conf.d/prune-*
-        sed -i /pruned/d /etc/crontab; systemctl daemon-reload; true
-        """);
-  }
 
   private static String on(String script) {
     return LabHosts.output(HOST, script);
@@ -60,6 +50,7 @@ class PruneLabTest {
   }
 
   @Test
+  @Tag("gate")
   void renamesAUnitThatHoldsAPortAndBringsItBack() throws IOException {
     String program = "systemd-socket-activate --accept --listen=127.0.0.1:8472 true";
     String state =
@@ -135,6 +126,7 @@ class PruneLabTest {
   }
 
   @Test
+  @Tag("gate")
   void keepsARenameWhoseSuccessorItCannotLookFor() throws IOException {
     String program = "systemd-socket-activate --accept --listen=127.0.0.1:8476 true";
     declare("null", server("prune-old", program));
@@ -151,6 +143,7 @@ class PruneLabTest {
   }
 
   @Test
+  @NewHosts(value = "node2", packages = "nginx-light")
   void renamesASiteOfNginx() throws IOException {
     String tasks =
         """
@@ -171,6 +164,7 @@ class PruneLabTest {
   }
 
   @Test
+  @Tag("gate")
   void removesALeaverWithThePrintedCommand() throws IOException {
     declare(
         "null",
@@ -192,6 +186,7 @@ class PruneLabTest {
   }
 
   @Test
+  @Tag("gate")
   void findsEachFileOfKeysAndKeepsItsOwnerModeAndLink() throws IOException {
     on(
         """
@@ -222,6 +217,7 @@ class PruneLabTest {
   }
 
   @Test
+  @Tag("gate")
   void leavesWhatSnapdAndCloudInitOwn() throws IOException {
     on(
         """
@@ -238,6 +234,7 @@ class PruneLabTest {
   }
 
   @Test
+  @Tag("gate")
   void removesNothingByItsSuggestionButLaterAdditions() throws IOException {
     on(
         "useradd -mG sudo pruned; echo '@daily true <#a> ${b} PASSWORD=0123456789' | crontab -u pruned -");
@@ -265,6 +262,7 @@ class PruneLabTest {
   }
 
   @Test
+  @Tag("gate")
   void keepsAnAdditionIfTheDiskHasNoRoomForItsCopy() throws IOException {
     on(
         "mkdir -p /srv/prune /var/lib/plumb/undo && head -c 300k /dev/zero >/srv/prune/hand && mount -t tmpfs -o size=64k,mode=700 full /var/lib/plumb/undo");

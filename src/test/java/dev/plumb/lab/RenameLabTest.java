@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A renamed unit or file stays until its successor has worked. */
 @OnTheLab
+@NewHosts("node2")
 class RenameLabTest {
 
   private static final String HOST = "node2";
@@ -22,15 +23,6 @@ class RenameLabTest {
       "{name: start, systemd: {name: 'renamed-${v}', state: started, daemon_reload: true}}";
 
   @TempDir Path folder;
-
-  @AfterEach
-  void remove() {
-    on(
-        """
-        systemctl stop 'renamed-*'; rm -rf /etc/systemd/system/renamed-* /etc/renamed /var/lib/plumb
-        systemctl daemon-reload; systemctl reset-failed
-        """);
-  }
 
   private static String on(String script) {
     return LabHosts.output(HOST, script);
@@ -90,6 +82,7 @@ class RenameLabTest {
   }
 
   @Test
+  @Tag("gate")
   void bringsTheFormerUnitBackIfTheSuccessorRunsButFailsItsTrial() throws IOException {
     deployBlue(ALONE, START + ", {command: 'test ${v} = blue', changed_when: false}");
 
@@ -113,6 +106,7 @@ class RenameLabTest {
   }
 
   @Test
+  @Tag("gate")
   void removesNothingWithoutACopy() throws IOException {
     deployBlue(ALONE, START);
     on(
@@ -128,6 +122,7 @@ class RenameLabTest {
   }
 
   @Test
+  @Tag("gate")
   void restartsAServiceThatDiesOfBothFiles() throws IOException {
     on(
         """
@@ -189,6 +184,7 @@ class RenameLabTest {
   }
 
   @Test
+  @Tag("gate")
   void neverStopsTheLiveReleaseForOneThatCrashesOnItsOwnPort() throws IOException {
     deployBlue(
         "sh -c 'test ${v} = blue && exec systemd-socket-activate -al 848${v?length} true'", START);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a safe apply does about services, also after an interruption and in a prune. */
 @OnTheLab
+@NewHosts("node2")
 class SafeApplyLabTest {
 
   private static final String HOST = "node2";
@@ -51,18 +52,12 @@ class SafeApplyLabTest {
             .formatted(LabHosts.inventory(), project.getFileName()));
   }
 
-  @AfterEach
-  void remove() {
-    output(
-        HOST,
-        "systemctl stop 'till*'; systemctl reset-failed; rm -rf /run/till /run/systemd/system/till* /var/lib/plumb/handlers/restart*; systemctl daemon-reload");
-  }
-
   private LabHosts.Ran plumb(String line) {
     return LabHosts.launch(project, line.split(" "));
   }
 
   @Test
+  @Tag("gate")
   void keepsAWorkingNewServiceBesideOneThatFails() {
     String tasks =
         NEW_UNIT.formatted("till-app", "ExecStart=/bin/sleep 1d")
@@ -77,6 +72,7 @@ class SafeApplyLabTest {
   }
 
   @Test
+  @Tag("gate")
   void keepsAWorkingNewServiceAfterAFailedTask() {
     String tasks = NEW_UNIT.formatted("till-app", "ExecStart=/bin/sleep 1d") + "- fail: {}";
 
@@ -86,6 +82,7 @@ class SafeApplyLabTest {
   }
 
   @Test
+  @Tag("gate")
   void leavesARetiredServiceStoppedAfterAFailedTask() {
     String tasks = "- command: systemctl stop till\n- fail: {}";
 
@@ -95,6 +92,7 @@ class SafeApplyLabTest {
   }
 
   @Test
+  @NewHosts({"node1", "node2"})
   void letsANewServiceWaitForALaterPlayOnAnotherHost() throws IOException {
     Files.writeString(
         project.resolve("site.yml"),
@@ -132,6 +130,7 @@ class SafeApplyLabTest {
   }
 
   @Test
+  @Tag("gate")
   void undoesAnInterruptedRunWhoseHandlerStopsAService() throws Exception {
     interrupt(
         SITE + "    - {shell: touch /run/till/slow; sleep 3, changed_when: false}\n",
@@ -147,6 +146,7 @@ class SafeApplyLabTest {
   }
 
   @Test
+  @Tag("gate")
   void finishesTheComparisonOfAKilledRun() throws Exception {
     interrupt(SITE, "KILL", "died");
 
@@ -180,7 +180,6 @@ class SafeApplyLabTest {
     String site =
         SITE.replace("/mode, content: bad}", "/${item}\", content: good}, loop: [%s]")
             .replace("dest: ", "dest: \"");
-    // Other projects have declared the usual name.
     output(HOST, "rm /run/till/mode");
     Files.writeString(
         project.resolve("site.yml"), site.formatted("mode-" + project.getFileName() + ", log"));
@@ -203,6 +202,7 @@ class SafeApplyLabTest {
   }
 
   @Test
+  @Tag("gate")
   void comparesTheServicesOfAnUndo() throws IOException {
     output(HOST, "printf bad >/run/till/mode");
     Files.writeString(project.resolve("site.yml"), SITE.replace("bad", "good"));

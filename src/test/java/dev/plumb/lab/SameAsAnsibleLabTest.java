@@ -29,7 +29,19 @@ import org.junit.jupiter.params.provider.MethodSource;
  * has the same status and result, and both hosts end in the same state. Requires {@code apt-get
  * install ansible}; {@code -Dplumb.seed=N} generates other tasks.
  */
-@OnTheLab
+@OnTheLab(
+    hosts = {"node1", "node2"},
+    packages = {
+      "acl",
+      "git",
+      "libcap2-bin",
+      "unzip",
+      "zip",
+      "xz-utils",
+      "python3-apt",
+      "python3-venv",
+      "python3-setuptools"
+    })
 @Tag("long")
 class SameAsAnsibleLabTest {
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The wait after a start. The server dies at a file or a connection, so no test depends on a time.
  */
 @OnTheLab
+@NewHosts("node2")
 class SettleLabTest {
   private static final String HOST = "node2";
   private static final String RESTART = "- service: {name: shop, state: restarted}\n";
@@ -50,20 +51,12 @@ class SettleLabTest {
         """);
   }
 
-  @AfterEach
-  void remove() {
-    for (String host : new String[] {"node1", HOST}) {
-      output(
-          host,
-          "systemctl stop shop; systemctl reset-failed; rm -rf /run/shop /run/systemd/system/shop.service* /var/lib/plumb/young; systemctl daemon-reload");
-    }
-  }
-
   private LabHosts.Ran apply(String tasks, String settle) {
     return LabHosts.apply(folder, HOST, tasks, "--settle", settle).endedWith(0);
   }
 
   @Test
+  @Tag("gate")
   void leavesALaterDeathToTheNextRun() {
     assertThat(apply(RESTART, "auto").out()).doesNotContain("Warning");
     String run = output(HOST, NOTE).replaceFirst("\\d+ shop.service ", "");
@@ -110,6 +103,7 @@ class SettleLabTest {
   }
 
   @Test
+  @Tag("gate")
   void waitsTheWholeTimeWithoutEvidenceAndAfterADeath() {
     output(HOST, "touch /run/shop/deaf");
     apply(RESTART, "auto");
@@ -154,6 +148,8 @@ class SettleLabTest {
   }
 
   @Test
+  @NewHosts({"node1", "node2"})
+  @Tag("gate")
   void looksAtAnEarlierBatchAgainBeforeTheNextPlay() throws IOException {
     assertThat(roll("- {name: afterwards, hosts: node2, tasks: [{command: id}]}"))
         .containsSubsequence(
@@ -162,6 +158,7 @@ class SettleLabTest {
   }
 
   @Test
+  @NewHosts({"node1", "node2"})
   void givesTheOtherHostsTheWholeTimeAfterAnOutage() throws IOException {
     String laterDeath =
         """
@@ -204,6 +201,7 @@ class SettleLabTest {
   }
 
   @Test
+  @Tag("gate")
   void findsTheDeathOfAUnitThatTheFirstListHasOnlyNamed() {
     output(HOST, AGE);
 

@@ -3,7 +3,7 @@ package dev.plumb.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,15 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  * party.
  */
 @OnTheLab
+@NewHosts({"node1", "node2"})
+@Tag("gate")
 class SmokeTestLabTest {
 
   @TempDir Path folder;
-
-  @AfterEach
-  void remove() {
-    LabHosts.on(
-        "node2", "systemctl stop smoke; rm /run/systemd/system/smoke.service; userdel smoke");
-  }
 
   @ParameterizedTest
   @CsvSource(

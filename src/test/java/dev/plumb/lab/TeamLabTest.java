@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a prune keeps of units and accounts, and the record of a user without a home. */
 @OnTheLab
+@NewHosts("node1")
 class TeamLabTest {
 
   private static final String HOST = "node1";
@@ -22,13 +23,6 @@ class TeamLabTest {
   @BeforeEach
   void start() {
     LabHosts.output(HOST, "install -d -o www-data /srv/team");
-  }
-
-  @AfterEach
-  void remove() {
-    LabHosts.output(
-        HOST,
-        "systemctl stop 'team-*'; rm -rf /srv/team /etc/systemd/system/team-* /var/tmp/plumb-state.33; systemctl daemon-reload; groupdel team; true");
   }
 
   private static String unit(String name, String program) {
@@ -46,6 +40,7 @@ class TeamLabTest {
   }
 
   @Test
+  @Tag("gate")
   void keepsTheProgramOfAUnitThatItRestores() {
     String shop =
         "- copy: {dest: /srv/team/shop.sh, content: exec sleep 1d}\n"
@@ -60,6 +55,7 @@ class TeamLabTest {
   }
 
   @Test
+  @Tag("gate")
   void stopsAnInstanceWithItsTemplateAndKeepsWhatGoesOnlyByName() {
     String declaredUnit = unit("team-job.service", "/bin/sleep 1d");
     String dropped =
@@ -79,6 +75,8 @@ class TeamLabTest {
   }
 
   @Test
+  @NewHosts({"node1", "node2"})
+  @Tag("gate")
   void keepsWhatAnotherConnectionHasMade() throws IOException {
     String plays =
         "- {hosts: %s, vars: {ansible_host: %s}, tasks: [{file: {path: '/run/team-${item}', state: directory}, loop: [%%s]}]}\n- {hosts: %1$s, tasks: [ping: {}]}"
@@ -94,6 +92,7 @@ class TeamLabTest {
   }
 
   @Test
+  @Tag("gate")
   void recordsAndUndoesForAUserWhoCannotWriteToItsHome() {
     String task =
         "- {copy: {dest: /srv/team/settings, content: %s}, become: true, become_user: www-data}";
@@ -109,6 +108,7 @@ class TeamLabTest {
   }
 
   @Test
+  @NewHosts({"node0", "node1", "node2"})
   void namesTheFailedRunThatAnUndoneOneHasContinued() throws IOException {
     String site =
         Files.writeString(
@@ -139,6 +139,7 @@ class TeamLabTest {
   }
 
   @Test
+  @Tag("gate")
   void removesAnUndeclaredSettingOfSshdOnlyByName() throws IOException {
     String file = "/etc/ssh/sshd_config.d/team/a.conf";
     String site =
@@ -159,6 +160,7 @@ class TeamLabTest {
   }
 
   @Test
+  @Tag("gate")
   void removesAdditionsButNotItsOwnLoginKeyOrSudo() throws IOException {
     String site =
         Files.writeString(

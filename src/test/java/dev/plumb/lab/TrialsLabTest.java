@@ -4,9 +4,7 @@ import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes that a host takes back unless they are confirmed, and the locks of their runs. */
 @OnTheLab
+@NewHosts(value = "node2", packages = "ufw")
 @Tag("long")
 class TrialsLabTest {
 
@@ -27,25 +26,9 @@ class TrialsLabTest {
 
   @TempDir Path folder;
 
-  @BeforeAll
-  static void install() {
-    output(
-        HOST,
-        "apt-get update -qq && apt-get install -y -qq ufw firewalld && systemctl disable --now firewalld && ufw allow 22/tcp");
-  }
-
-  @AfterEach
-  void undo() {
-    output(
-        HOST,
-        "cd /usr/local/sbin && rm -f ufw iptables-restore ip sync firewall-cmd /srv/trial;"
-            + " systemctl stop firewalld; ufw disable;"
-            + " iptables -P INPUT ACCEPT; iptables -F INPUT");
-  }
-
-  @AfterAll
-  static void reset() {
-    LabHosts.lab("reset", HOST).endedWith(0);
+  @BeforeEach
+  void admitSsh() {
+    output(HOST, "ufw allow 22/tcp");
   }
 
   /** Delays a program when a trial runs it. */
@@ -72,8 +55,11 @@ class TrialsLabTest {
           iptables-restore | true                                               | iptables_chain: {chain: INPUT, rules: [{protocol: tcp, destination_port: 22, syn: match, match: limit, limit: 1/day, limit_burst: 1, jump: DROP}], persist: false, allow_lockout_risk: true}
           firewall-cmd     | systemctl start firewalld                          | firewalld: {service: dhcpv6-client, state: disabled}
           """)
+  @NewHosts(
+      value = "node2",
+      packages = {"ufw", "firewalld"})
   void confirmsAChangeOnASlowHost(String program, String before, String task) {
-    output(HOST, "rm -rf /run/plumb-trial /run/slowed; " + before.replace("KEY", KEY));
+    output(HOST, "systemctl stop firewalld; " + before.replace("KEY", KEY));
     slowDown(program);
 
     LabHosts.Ran run = LabHosts.apply(folder, HOST, "- " + task.replace("KEY", KEY)).endedWith(0);
@@ -99,6 +85,7 @@ class TrialsLabTest {
   }
 
   @Test
+  @Tag("gate")
   void takesBackASlowChangeThatLocksPlumbOut() {
     slowDown("iptables-restore");
 
@@ -127,6 +114,7 @@ class TrialsLabTest {
   }
 
   @Test
+  @Tag("gate")
   void reportsAChangeThatAwaitsItsRollbackAsPending() {
     output(HOST, "echo " + KEY + " >>/root/.ssh/authorized_keys");
     String task = "- authorized_key: {user: root, key: " + KEY + ", state: absent}";
@@ -145,6 +133,7 @@ class TrialsLabTest {
   }
 
   @Test
+  @Tag("gate")
   void confirmsAChangeOfAnOrdinaryUser() {
     output(HOST, "echo " + KEY + " >>~deploy/.ssh/authorized_keys");
     String task = "- authorized_key: {user: deploy, key: " + KEY + ", state: absent}";
@@ -156,6 +145,7 @@ class TrialsLabTest {
   }
 
   @Test
+  @Tag("gate")
   void releasesTheLockOfAConnectionWhoseEndIsFiltered() {
     String[] login = {"-e", "ansible_user=deploy", "-b"};
     output(

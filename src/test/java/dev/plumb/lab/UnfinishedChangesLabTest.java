@@ -4,7 +4,6 @@ import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,19 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Modules on a host on which an earlier change was made only in part. */
 @OnTheLab
+@NewHosts("node1")
 class UnfinishedChangesLabTest {
 
   private static final String HOST = "node1";
 
   @TempDir Path folder;
-
-  @AfterAll
-  static void removeEverything() {
-    output(
-        HOST,
-        "update-alternatives --remove-all unfinished;"
-            + " rm -rf /srv/unfinished /etc/apt/sources.list.d/unfinished.list");
-  }
 
   private void repairs(String task) {
     LabHosts.check(folder, HOST, task).endedWith(2);
@@ -47,6 +39,7 @@ class UnfinishedChangesLabTest {
   }
 
   @Test
+  @Tag("gate")
   void stopsAServiceWhoseUnitFileIsGone() {
     output(
         HOST,

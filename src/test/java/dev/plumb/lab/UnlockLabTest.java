@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host that a run has locked as another user than the one who logs in. */
 @OnTheLab
+@NewHosts("node2")
 class UnlockLabTest {
 
   private static final String HOST = "node2";
@@ -36,6 +38,7 @@ class UnlockLabTest {
   }
 
   @Test
+  @Tag("gate")
   void removesTheLockOfRootWithoutAnOption() {
     LabHosts.apply(folder, HOST, CHANGE, DEPLOY).endedWith(7);
 

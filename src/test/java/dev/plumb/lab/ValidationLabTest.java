@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that approve a pull request: validators in a view of the host, and what a check knows. */
 @OnTheLab
+@NewHosts("node2")
 class ValidationLabTest {
 
   private static final String HOST = "node2";
@@ -31,11 +31,6 @@ class ValidationLabTest {
   @BeforeEach
   void prepare() {
     output(HOST, "mkdir -p /srv/view");
-  }
-
-  @AfterEach
-  void cleanUp() {
-    output(HOST, "umount '/srv/view/a b'; rm -rf /srv/view /etc/sudoers.d/view-old");
   }
 
   private String check(int status, String tasks, String... options) {
@@ -55,6 +50,7 @@ class ValidationLabTest {
   }
 
   @Test
+  @Tag("gate")
   void rejectsFilesInTheirValidatorsWordsWithTwoMoreRoundTrips() {
     String tasks =
         BAD_SSHD
@@ -98,6 +94,7 @@ class ValidationLabTest {
   }
 
   @Test
+  @Tag("gate")
   void leavesTheHostUnchangedAfterValidatorsThatWriteHangOrFillTheView() {
     output(
         HOST,
@@ -201,6 +198,7 @@ class ValidationLabTest {
   }
 
   @Test
+  @NewHosts(value = "node2", packages = "cron")
   void givesNoVerdictOnAnAbsenceWhileAPackageCommandOrStartIsPending() throws IOException {
     Files.writeString(folder.resolve("install.sh"), "#!/bin/sh\ntrue\n");
     for (String cause :
@@ -299,6 +297,7 @@ class ValidationLabTest {
   }
 
   @Test
+  @Tag("gate")
   void rejectsWhatCronAndSshdWouldIgnore() {
     output(
         HOST,
@@ -334,6 +333,7 @@ class ValidationLabTest {
   }
 
   @Test
+  @Tag("gate")
   void masksEachWordOfASecret() {
     assertThat(
             check(
@@ -347,27 +347,25 @@ class ValidationLabTest {
 
   @Tag("long")
   @Test
+  @NewHosts(
+      value = "node2",
+      packages = {"logrotate", "fail2ban"})
   void knowsLogrotateAndFail2ban() {
-    output(
-        HOST,
-        "apt-get update && apt-get install -y --no-install-recommends logrotate fail2ban; touch /var/log/auth.log");
-    try {
-      String tasks =
-          """
-   - copy: {dest: /etc/logrotate.d/view, content: "/var/log/%s {\\n daily\\n}\\n"}
-   - copy: {dest: /etc/fail2ban/jail.d/view.conf, content: "[nginx-http-auth]\\nenabled = true\\nlogpath = /var/log/%s\\n"}
-   """;
-      assertThat(check(2, tasks.formatted("view.log", "dpkg.log")))
-          .contains("Validations: 2 passed.");
-      assertThat(check(3, tasks.formatted("dpkg.log", "view.log")))
-          .contains("duplicate log entry", "any log file", "Validations: 2 failed.");
-    } finally {
-      output(HOST, "apt-get purge -y --autoremove logrotate fail2ban; rm /var/log/auth.log");
-    }
+    output(HOST, "touch /var/log/auth.log");
+    String tasks =
+        """
+ - copy: {dest: /etc/logrotate.d/view, content: "/var/log/%s {\\n daily\\n}\\n"}
+ - copy: {dest: /etc/fail2ban/jail.d/view.conf, content: "[nginx-http-auth]\\nenabled = true\\nlogpath = /var/log/%s\\n"}
+ """;
+    assertThat(check(2, tasks.formatted("view.log", "dpkg.log")))
+        .contains("Validations: 2 passed.");
+    assertThat(check(3, tasks.formatted("dpkg.log", "view.log")))
+        .contains("duplicate log entry", "any log file", "Validations: 2 failed.");
   }
 
   @Tag("long")
   @Test
+  @Tag("gate")
   void repairsAServiceThatAnEarlierTaskNeeds() throws IOException {
     output(
         HOST,
@@ -430,6 +428,7 @@ class ValidationLabTest {
   }
 
   @Test
+  @Tag("gate")
   void distinguishesAnErrorThatTheHostHasAlready() {
     output(HOST, "echo 'old error' >/etc/sudoers.d/view-old");
     String rule = "- copy: {dest: /etc/sudoers.d/view, content: \"%s\\n\"}";
@@ -457,6 +456,7 @@ class ValidationLabTest {
   }
 
   @Test
+  @Tag("gate")
   void followsTheKeywordsOfTheTask() {
     assertThat(
             check(
@@ -511,43 +511,37 @@ class ValidationLabTest {
 
   @Tag("long")
   @Test
+  @NewHosts(
+      value = "node2",
+      packages = {"nginx-light", "apache2", "haproxy"})
   void knowsTheValidatorsAndPackagesOfWebServers() {
-    output(
-        HOST,
-        "apt-get update && apt-get install -y --no-install-recommends nginx-light apache2 haproxy; head -c 200M /dev/zero >/var/log/nginx/access.log");
-    try {
-      String tasks =
-          """
-    - copy: {dest: /etc/nginx/conf.d/view.conf, content: "%1$s wrong;\\n"}
-    - copy: {dest: /etc/apache2/conf-enabled/view.conf, content: "%1$s wrong\\n"}
-    - lineinfile: {path: /etc/haproxy/haproxy.cfg, line: "%1$s wrong"}
-    """;
-      assertThat(check(2, tasks.formatted("#"))).contains("Validations: 3 passed.");
-      assertThat(check(3, tasks.formatted("very"))).contains("Validations: 3 failed.");
-      output(HOST, "mkdir /etc/haproxy/conf.d; echo backend view >/etc/haproxy/conf.d/view.cfg");
-      String frontend =
-          "- blockinfile: {path: /etc/haproxy/haproxy.cfg, block: \"frontend f\\n bind :81\\n default_backend view\"}\n";
-      check(3, frontend);
-      assertThat(
-              check(
-                  2,
-                  frontend
-                      + "- lineinfile: {path: /etc/default/haproxy, line: 'EXTRAOPTS=\"-f /etc/haproxy/conf.d\"'}"))
-          .contains("1 passed");
-      String absent = "- apt: {name: %s}\n- file: {path: /etc/%s, state: absent}";
-      assertThat(check(2, absent.formatted("htop", "nginx/sites-enabled/old")))
-          .contains("unknown=0");
-      assertThat(check(2, absent.formatted("php", "apache2/mods-enabled/mpm_prefork.load")))
-          .contains("unknown=1");
-      assertThat(
-              check(
-                  2,
-                  "- {name: cache, apt: {name: redis-server}}\n- apt: {name: htop}\n- lineinfile: {path: /etc/redis/redis.conf, line: x}"))
-          .contains("known after applying \"cache\"");
-    } finally {
-      output(
-          HOST,
-          "rm -rf /etc/haproxy/conf.d; apt-get purge -y --autoremove nginx-light apache2 haproxy");
-    }
+    output(HOST, "head -c 200M /dev/zero >/var/log/nginx/access.log");
+    String tasks =
+        """
+  - copy: {dest: /etc/nginx/conf.d/view.conf, content: "%1$s wrong;\\n"}
+  - copy: {dest: /etc/apache2/conf-enabled/view.conf, content: "%1$s wrong\\n"}
+  - lineinfile: {path: /etc/haproxy/haproxy.cfg, line: "%1$s wrong"}
+  """;
+    assertThat(check(2, tasks.formatted("#"))).contains("Validations: 3 passed.");
+    assertThat(check(3, tasks.formatted("very"))).contains("Validations: 3 failed.");
+    output(HOST, "mkdir /etc/haproxy/conf.d; echo backend view >/etc/haproxy/conf.d/view.cfg");
+    String frontend =
+        "- blockinfile: {path: /etc/haproxy/haproxy.cfg, block: \"frontend f\\n bind :81\\n default_backend view\"}\n";
+    check(3, frontend);
+    assertThat(
+            check(
+                2,
+                frontend
+                    + "- lineinfile: {path: /etc/default/haproxy, line: 'EXTRAOPTS=\"-f /etc/haproxy/conf.d\"'}"))
+        .contains("1 passed");
+    String absent = "- apt: {name: %s}\n- file: {path: /etc/%s, state: absent}";
+    assertThat(check(2, absent.formatted("htop", "nginx/sites-enabled/old"))).contains("unknown=0");
+    assertThat(check(2, absent.formatted("php", "apache2/mods-enabled/mpm_prefork.load")))
+        .contains("unknown=1");
+    assertThat(
+            check(
+                2,
+                "- {name: cache, apt: {name: redis-server}}\n- apt: {name: htop}\n- lineinfile: {path: /etc/redis/redis.conf, line: x}"))
+        .contains("known after applying \"cache\"");
   }
 }

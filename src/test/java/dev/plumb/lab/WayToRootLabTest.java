@@ -10,13 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The login user ann may use sudo, with her password, as a member of the group operators. */
 @OnTheLab
+@NewHosts({"node0", "node1", "node2"})
 class WayToRootLabTest {
 
   private static final String PREPARE =
@@ -39,16 +40,6 @@ class WayToRootLabTest {
   @BeforeEach
   void addUser() {
     HOSTS.forEach(host -> output(host, PREPARE));
-  }
-
-  @AfterEach
-  void removeUser() {
-    HOSTS.forEach(
-        host ->
-            output(
-                host,
-                "userdel -rf ann; userdel -rf bob; rm -f /etc/sudoers.d/operators /etc/sudoers.d/successor;"
-                    + " for g in operators builders renamed; do groupdel $g; done; true"));
   }
 
   /** Runs the tasks of each argument on one host. */
@@ -93,6 +84,7 @@ class WayToRootLabTest {
   }
 
   @Test
+  @Tag("gate")
   void restoresAPasswordThatNobodyCanType() throws IOException {
     assertRestored(
         "{user: {name: ann, password_lock: true}}",
@@ -101,6 +93,7 @@ class WayToRootLabTest {
   }
 
   @Test
+  @Tag("gate")
   void restoresTheRulesOfSudo() throws IOException {
     assertRestored(
         "{sudoers: {name: operators, state: absent}}",
@@ -125,6 +118,7 @@ class WayToRootLabTest {
   }
 
   @Test
+  @Tag("gate")
   void acceptsASuccessorOnlyIfItCanBecomeRoot() throws IOException {
     String key = output("node0", "head -n 1 ~deploy/.ssh/authorized_keys");
     String handOver =
