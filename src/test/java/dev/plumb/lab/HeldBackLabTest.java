@@ -1,0 +1,99 @@
+package dev.plumb.lab;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What a run must leave alone because something else on the host may need it. */
+@OnTheLab
+@Tag("gate")
+@NewHosts("node2")
+class HeldBackLabTest {
+
+  private static final String HOST = "node2";
+
+  @TempDir Path folder;
+
+  /** The last task looks before an undo can bring anything back. */
+  @Test
+  void destroysNothingWhileATaskWaitsForADeadService() throws IOException {
+    Files.writeString(Files.createDirectory(folder.resolve("tree")).resolve("new"), "");
+    LabHosts.output(HOST, """
+        cd /mnt; touch removed deleted; useradd ann; mkdir tree; touch tree/extra
+        printf '[Service]\\nExecStartPre=/bin/false\\nExecStart=/bin/true\\n' >/etc/systemd/system/till.service
+        ! systemctl start till
+        """);
+    String tasks = """
+        - service: {name: till, state: started}
+        - copy: {dest: /mnt/repair, content: x}
+        - file: {path: /mnt/removed, state: absent}
+        - command: rm /mnt/deleted
+        - synchronize: {src: tree/, dest: /mnt/tree, delete: true}
+        - user: {name: ann, state: absent}
+        - {find: {paths: /mnt, recurse: true}, register: found}
+        - debug: {msg: "found ${found.files?map(file -> file.path)?sort?join(' ')}"}
+        """;
+
+    assertThat(LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(3).out())
+        .contains("postponed, because till.service is down", "found /mnt/deleted /mnt/removed /mnt/repair /mnt/tree/extra");
+    assertThat(LabHosts.output(HOST, "id -un ann")).isEqualTo("ann");
+  }
+
+  @Test
+  void prunesNoProgramThatSystemdOrCronStarts() {
+    LabHosts.apply(folder, HOST, "- {copy: {dest: '/mnt/${item}', content: x}, loop: [unit, drop-in, job, system, user, unused]}").endedWith(0);
+    LabHosts.output(HOST, """
+        cd /etc/systemd/system; mkdir till.service.d
+        echo ExecStart=/mnt/unit >till.service
+        echo ExecStop=/mnt/drop-in >till.service.d/stop.conf
+        echo '@yearly root /mnt/job' >/etc/cron.d/till
+        echo '@yearly root /mnt/system' >>/etc/crontab
+        echo '@yearly /mnt/user' | crontab -u nobody -
+        """);
+    LabHosts.apply(folder, HOST, "- copy: {dest: /etc/till, content: x}").endedWith(0);
+
+    LabHosts.plumb("prune", folder.resolve("play.yml").toString(), "-y").endedWith(0);
+
+    assertThat(LabHosts.output(HOST, "ls /mnt").lines()).containsExactly("drop-in", "job", "system", "unit", "user");
+  }
+
+  @Test
+  void prunesNoAccountAndNoFileWithAnotherMode() {
+    LabHosts.apply(folder, HOST, """
+        - group: {name: crew}
+        - user: {name: ann, create_home: false}
+        - user: {name: nobody, groups: [staff], append: true}
+        - {copy: {dest: '/mnt/${item}', content: x, mode: '0644'}, loop: [closed, unused]}
+        """).endedWith(0);
+    LabHosts.output(HOST, "chmod 600 /mnt/closed");
+    LabHosts.apply(folder, HOST, "- copy: {dest: /etc/till, content: x}").endedWith(0);
+
+    LabHosts.plumb("prune", folder.resolve("play.yml").toString(), "-y").endedWith(0);
+
+    assertThat(LabHosts.output(HOST, "ls /mnt; id -un ann; id -Gn nobody; grep -o ^crew /etc/group").lines()).containsExactly("closed", "ann", "nogroup staff", "crew");
+  }
+
+  @Test
+  void failsForAPostponedTaskAfterAHandlerHasRepairedItsService() throws IOException {
+    LabHosts.output(HOST, """
+        printf '[Service]\\nExecStartPre=/bin/test -e /mnt/good\\nExecStart=/bin/sleep 1d\\n' >/etc/systemd/system/till.service
+        ! systemctl start till
+        """);
+    Path play = Files.writeString(folder.resolve("play.yml"), """
+        - hosts: node2
+          tasks:
+            - service: {name: till, state: started}
+            - shell: touch /mnt/migrated
+            - {copy: {dest: /mnt/good, content: x}, notify: restart}
+          handlers:
+            - {name: restart, command: systemctl restart till}
+        """);
+
+    assertThat(LabHosts.plumb("apply", play.toString(), "--safe").endedWith(3).out()).contains("has yet to run. Apply again.");
+    assertThat(LabHosts.output(HOST, "ls /mnt; systemctl is-active till").lines()).containsExactly("good", "active");
+  }
+}
