@@ -33,17 +33,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Counts what bench/site.yml costs a host. The figures do not depend on the machine or its load. If
- * one grows on purpose, measure with bench/race and bench/first-run, and raise it.
+ * Counts what bench/site.yml costs a host. The figures do not depend on the machine or its load.
+ *
+ * <p>A run with changes lists the services twice, in 53 processes. Seven ask systemd and its journal.
+ * The others select the few units to describe, which saves more time than it takes, and the young daemons to wait for.
  */
 @OnTheLab
+@NewHosts(value = "node0", packages = "strace")
 class BenchmarkCountsLabTest {
 
   private record Counts(int roundTrips, long bytesSent, int processes) {}
 
-  private static final Counts FIRST_RUN = new Counts(6, 158_433, 260);
+  private static final Counts FIRST_RUN = new Counts(6, 158_433, 235);
   private static final Counts IN_SYNC = new Counts(1, 22_429, 34);
-  private static final Counts EDITS = new Counts(4, 268_954, 140);
+  private static final Counts EDITS = new Counts(4, 268_954, 115);
   private static final double TOLERANCE = 1.05;
 
   private static final String HOST = "node0";
@@ -53,35 +56,10 @@ class BenchmarkCountsLabTest {
 
   @TempDir Path folder;
 
+  /** Its creation takes processes, but only once in the life of a host. */
   @BeforeEach
-  void installStrace() {
-    output(HOST, "command -v strace || { apt-get -qq update && apt-get -qy install strace; }");
-  }
-
-  /** Another test may have started dockerd, whose containers an apply would list. */
-  @BeforeEach
-  void hideDockerd() {
-    output(HOST, "[ ! -e /run/docker.pid ] || mv /run/docker.pid /run/docker.hidden");
-  }
-
-  @AfterEach
-  void showDockerd() {
-    output(HOST, "[ ! -e /run/docker.hidden ] || mv /run/docker.hidden /run/docker.pid");
-  }
-
-  /** Also removes plumb's own files, whose creation takes processes. */
-  @BeforeEach
-  @AfterEach
-  void undoChanges() {
-    output(
-        HOST,
-        """
-        rm -rf /srv/app? /run/plumb/lock /var/lib/plumb/temporary /var/lib/plumb/applied* /var/lib/plumb/managed %s
-        mkdir -p /var/lib/plumb
-        sed -i '/^10\\.9\\.[0-9.]* svc/d' /etc/hosts
-        for i in 0 1 2 3; do iptables -D INPUT -s 192.0.2.$i -j DROP || true; done
-        """
-            .formatted(TRACES));
+  void createStateDirectory() {
+    output(HOST, "mkdir -p /var/lib/plumb");
   }
 
   @Test

@@ -19,17 +19,20 @@ notable() {
   find /etc/systemd/system /lib/systemd/system/ -maxdepth 1 -name '*.service' -type l -printf '%l\n' | sed 's|.*/||'
   set +f
   # shellcheck disable=SC2046 # one path on each line
-  cat /dev/null $(grep -lxE "$reload_daemons" /proc/[0-9]*/comm | sed 's/comm$/cgroup/') | grep -o '[^/]*\.service'
+  grep -ho '[^/]*\.service' /dev/null $(grep -lxE "$reload_daemons" /proc/[0-9]*/comm | sed 's/comm$/cgroup/')
   return 0
 }
 # Removes from $names the services that have run for more than PLUMB_RECENT seconds, before the first list.
 without_unchanged() {
   { [ -n "$PLUMB_RECENT" ] && [ -z "$uid" ] && [ -w /run/systemd/units ] && kept=$(notable); } || return 0
-  # systemd makes such a link when it starts a unit.
-  old=$({
-    find /run/systemd/units -name 'invocation:*.service' ! -newermt "@$((${since:-$listed} - PLUMB_RECENT))" -printf '%f\n' | cut -d : -f 2-
-    printf '%s\n' "$list" | sed -n 's/^\([^ ]*\.service\)  *loaded  *active  *running .*/\1/p'
-  } | sort | uniq -d)
-  old=$(printf '%s\n' "$old" "$kept" "$kept" | sort | uniq -u)
-  names=$(printf '%s\n' "$names" "$old" "$old" | sort | uniq -u)
+  # systemd makes such a link when it starts a unit. A host without awk describes all.
+  fewer=$({
+    printf '%s\n' @kept "$kept" @list "$list" @links
+    find /run/systemd/units -name 'invocation:*.service' ! -newermt "@$((${since:-$listed} - PLUMB_RECENT))" -printf '%f\n'
+    printf '%s\n' @names "$names"
+  } | awk '/^@/ { part = $0; next }
+    part == "@kept" { kept[$0] = 1 }
+    part == "@list" && $2 == "loaded" && $3 == "active" && $4 == "running" { runs[$1] = 1 }
+    part == "@links" { old[$0] = 1 }
+    part == "@names" && (kept[$0] || !runs[$0] || !old["invocation:" $0]) { print }') && names=$fewer
 }
