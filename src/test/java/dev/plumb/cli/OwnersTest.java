@@ -476,4 +476,15 @@ class OwnersTest extends TeamFixture {
     plumb(0, "prune main.yml -y");
     assertThat(files()).contains("shop.conf");
   }
+
+  @Test
+  void callsNoEarlierRunOfAnotherProjectTheLatest() {
+    sh("git remote set-url origin git@git.invalid:other");
+    plumb(0, "apply site.yml -i blog.ini");
+    sh("rm -rf .git .plumb; git init -q; git remote add origin git@git.invalid:own; touch own");
+    commit();
+    plumb(0, "apply site.yml -i shop.ini");
+
+    assertThat(plumb(5, "undo last -i blog.ini")).contains("The latest run of this inventory is from another project.");
+  }
 }

@@ -208,7 +208,8 @@ final class KeptRuns {
             || saved.stream().anyMatch(each -> identities.contains(each.run().project())))) {
       throw new BadInputException(
           "Run of another project",
-          "The latest run on these hosts is from another project. Name a run by its ID:"
+          "The latest run %s is from another project. Name a run by its ID:".formatted(
+ undoable().indexOf(latest) > 0 ? "of this inventory" : "on these hosts")
               + candidates());
     }
     if (changers.stream()
