@@ -1,5 +1,6 @@
 package dev.plumb.cli;
 
+import dev.plumb.lab.MethodCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.process.TestEnvironments;
@@ -576,7 +577,7 @@ class DynamicPlaybooksTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"ansible_ssh_retries: 2", "ansible_ssh_extra_args: -o ConnectionAttempts=3"})
-  void retriesARefusedConnection(String variable) throws IOException {
+  void retriesARefusedConnection(String variable) throws Exception {
     int port;
     try (ServerSocket unused = new ServerSocket(0)) {
       port = unused.getLocalPort();
@@ -585,9 +586,10 @@ class DynamicPlaybooksTest {
         "hosts.yml",
         "all: {hosts: {d: {ansible_host: 127.0.0.1, ansible_port: %d, %s}}}\n"
             .formatted(port, variable));
-    long start = System.nanoTime();
 
-    assertThat(plumb("check", "- {hosts: all, tasks: [{ping: {}}]}\n")).contains("refused");
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(2));
+    long pauses = MethodCalls.during("dev.plumb.transport.ssh.RetryPauses::afterConnect",
+        () -> assertThat(plumb("check", "- {hosts: all, tasks: [{ping: {}}]}\n")).contains("refused"), folder);
+
+    assertThat(pauses).isEqualTo(2);
   }
 }

@@ -254,4 +254,35 @@ class UndoTest {
         "--undo-on-failure");
     assertThat(file("old")).hasContent("old");
   }
+
+  @Test
+  void restoresTreesAndTheTargetsOfLinks() throws IOException {
+    project.write("h/removed/below/a", "data");
+    project.program("h/opened/a", new byte[0]);
+    Files.createSymbolicLink(file("link"), Path.of("old"));
+    run(0, "apply", """
+        - file: {path: @removed, state: absent}
+        - file: {path: @opened, state: directory, recurse: true, mode: "0755"}
+        - lineinfile: {path: @link, line: more}
+        """);
+
+    undo(0);
+
+    assertThat(file("removed/below/a")).hasContent("data");
+    assertThat(Files.getPosixFilePermissions(file("opened/a"))).hasSize(3);
+    assertThat(file("old")).hasContent("old");
+  }
+
+  @Test
+  void showsNoTextOfATaskWithoutDiffOrOfAFileThatALinkHasReplaced() {
+    project.write("h/key", "swordfish");
+    run(0, "apply", """
+        - {copy: {dest: @old, content: hunter2}, diff: false}
+        - file: {path: @key, src: old, state: link, force: true}
+        """);
+
+    undo(0, "-D");
+
+    assertThat(project.output()).doesNotContain("hunter2", "swordfish");
+  }
 }

@@ -1,5 +1,8 @@
 package dev.plumb.builtin.disk;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.plumb.change.Plan;
 import dev.plumb.change.Plan.CheckVerdict;
 import dev.plumb.host.text.MountEntry;
 import dev.plumb.module.ModuleHarness;
@@ -75,6 +78,13 @@ class DiskModulesTest {
         mount options: without noexec -> new
           run mount /srv/my data
         """);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"defaults, remount", "ro, 'remount,ro'"})
+  void remountsWithTheOptionsOfTheTask(String opts, String expected) {
+    mount.plan(DATA + "remounted, opts: " + opts + "}", found(LINE, true))
+        .acts(Plan.CheckVerdict.CHANGES, "mount point: mounted -> remounted\n  run mount -o " + expected + " /srv/my data\n");
   }
 
   @Test

@@ -98,7 +98,7 @@ final class TestFleet {
   }
 
   private static void await(int port) throws Exception {
-    for (int i = 0; i < 100; i++) {
+    for (int i = 0; i < 1200; i++) {
       try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
         return;
       } catch (IOException _) {

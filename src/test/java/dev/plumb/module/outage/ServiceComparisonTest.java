@@ -1,8 +1,13 @@
 package dev.plumb.module.outage;
 
+import java.util.Set;
+import dev.plumb.host.systemd.ActiveState;
+import dev.plumb.host.systemd.LoadState;
+import dev.plumb.host.systemd.UnitFileState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.module.outage.ServiceComparison.Verdict;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -124,6 +129,24 @@ class ServiceComparisonTest {
           failed | failed | 110 | true | fine
           failed | failed since=105 | 110 | systemctl start app | still has failed (exit status 1)
           running NRestarts=9 since=99 | waiting NRestarts=12 | 120 | true | fine
+          waiting | waiting | 120 | true | fine
+          running NRestarts=1 | failed | 110 | true | has failed (exit status 1)
+          running NRestarts=1 | running NRestarts=1 since=120 | 121 | true | keeps restarting (1 restart so far)
+          running ActiveState=reloading | dead since=105 | 110 | systemctl restart app | has ended right after its start
+          running | failed LoadState=masked | 110 | true | fine
+          running | failed Result=core-dump ExecMainStatus=11 | 110 | true | has failed (signal 11)
+          running | failed Result=oom-kill | 110 | true | has failed (oom-kill)
+          running | failed Names=alias.service | 110 | systemctl stop alias | fine
+          running | failed since=105 | 110 | systemctl start app; systemctl stop app | fine
+          running | exited | 110 | systemctl stop app | fine
+          running | starting | 350 | systemctl stop app | fine
+          running | dead BindsTo=db.service TriggeredBy=app.socket | 110 | systemctl stop db | was stopped with a unit that it requires
+          running | dead ExecMainStartTimestamp= StateChangeTimestamp=@105 | 110 | systemctl restart app | has ended right after its start
+          running | dead StateChangeTimestamp=@105 | 110 | systemctl reload app | has ended right after its start
+          exited | exited ReloadResult=exit-code StateChangeTimestamp=@105 | 110 | true | has rejected a reload, so its new configuration is not in effect
+          none | failed TriggeredBy=app.socket | 110 | true | has failed (exit status 1)
+          none | failed UnitFileState=static | 110 | true | has failed (exit status 1)
+          none | failed UnitFileState=static BusName=app | 110 | true | fine
           """)
   void judgesAUnit(String before, String now, int time, String commands, String expected) {
     assertThat(verdict(list(100, "a", unit(before)), list(time, "a", unit(now)), commands))
@@ -205,6 +228,7 @@ class ServiceComparisonTest {
           running 0 no | none | 7 | app kill 9,app die 137 | true | fine
           running 0 always | restarting 1 always | 7 | '' | true | waits for a restart (exit status 1)
           none | exited 1 no | 7 | '' | docker run --name app job | fine
+          none | exited 1 always | 7 | '' | ./deploy.sh | has failed (exit status 1)
           none | exited 1 no | 7 | '' | docker run -d --name=app server | has failed (exit status 1)
           """)
   void judgesAContainer(
@@ -328,5 +352,47 @@ class ServiceComparisonTest {
         .singleElement()
         .isInstanceOfSatisfying(
             Verdict.Down.class, down -> assertThat(down.service().name()).isEqualTo("a.socket"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dead", "failed"})
+  void expectsAStoppedServiceBackAfterAnUndo(String now) {
+    List<ServiceOrder> stop = ServiceOrder.of(List.of("systemctl stop app"), true);
+
+    assertThat(new ServiceComparison(list(100, "a", unit("running")), list(110, "a", unit(now)), stop, 110, true, true).verdicts())
+        .singleElement().isInstanceOfSatisfying(Verdict.Down.class, down -> assertThat(down.ranBefore()).isTrue());
+  }
+
+  @Test
+  void judgesNothingOnAHostThatShutsDown() {
+    ServiceList now = list(110, "a", unit("failed").replace("@system running", "@system stopping"));
+
+    assertThat(verdict(list(100, "a", unit("running")), now, "true")).isEqualTo("fine");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', open", "17 3, has rejected a reload"})
+  void waitsForADaemonToAnswerAReload(String note, String expected) {
+    ServiceList now = list(110, "a", unit("running") + "@notes\napp.service reload " + note + "\n");
+
+    assertThat(verdict(list(100, "a", unit("running")), now, "pkill -HUP app")).startsWith(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      running,                        restart, ''
+      running ReloadResult=exit-code, reload,  ''
+      running NRestarts=1 since=99,   restart, app.service
+      failed ReloadResult=exit-code,  restart, app.service
+      waiting,                        restart, app.service
+      failed Type=oneshot,            restart, ''
+      failed TriggeredBy=app.timer,   restart, ''
+      """)
+  void restartsNoDaemonThatServesAndTrustsNoneThatHasDied(String state, String remedy, String doubted) {
+    ServiceList first = list(100, "a", unit(state));
+
+    assertThat(first.services().values()).flatMap(service -> ServiceCommands.start(service, 0).words()).contains(remedy);
+    assertThat(ServiceCommands.compare(first, List.of(), Set.of(), new Settle(Duration.ofSeconds(5), true), "").environment())
+        .containsEntry("PLUMB_DOUBTED", doubted).containsEntry("PLUMB_SETTLE", "500");
   }
 }

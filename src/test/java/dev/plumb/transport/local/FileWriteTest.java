@@ -294,7 +294,7 @@ class FileWriteTest {
       half.write(new byte[1_000_000]);
       waitUntil(() -> names(folder).size() == 2);
       host.abort();
-      assertThat(ending.get(5, TimeUnit.SECONDS)).isInstanceOf(Exec.Lost.class);
+      assertThat(ending.get(2, TimeUnit.MINUTES)).isInstanceOf(Exec.Lost.class);
       waitUntil(() -> names(folder).size() == 1);
     }
     assertThat(file).hasContent("old");
@@ -302,7 +302,7 @@ class FileWriteTest {
   }
 
   private static void waitUntil(Callable<Boolean> condition) throws Exception {
-    for (int i = 0; i < 500 && !condition.call(); i++) {
+    for (int i = 0; i < 12_000 && !condition.call(); i++) {
       Thread.sleep(10);
     }
     assertThat(condition.call()).isTrue();

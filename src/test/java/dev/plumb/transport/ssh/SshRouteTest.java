@@ -458,6 +458,11 @@ class SshRouteTest {
       Files.writeString(
           folder.resolve("known_hosts"), "@cert-authority" + line + "@revoked" + line);
       assertThat(refusal("").summary()).isEqualTo("Host key revoked");
+      String own = " * " + Files.readString(Path.of(hostKey + ".pub"));
+      Files.writeString(folder.resolve("known_hosts"), "@cert-authority" + line + "@revoked" + own);
+      assertThat(refusal("").summary()).isEqualTo("Host key revoked");
+      Files.writeString(folder.resolve("known_hosts"), "@cert-authority" + own);
+      assertThat(refusal("").summary()).isEqualTo("Unknown host key");
     }
   }
 

@@ -826,6 +826,87 @@ class DecisionTableTest {
     assertThat(scenario.plan().rounds()).hasSize(8).last().isInstanceOf(ClusterPlan.InSync.class);
   }
 
+  @Test
+  void movesNoMemberWhileAnotherIsDown() {
+    cluster(1, 2, 3);
+    move(2);
+    hosts.stop(name(3));
+    host(3).seen = false;
+
+    assertThat(plan()).containsExactly("refused: Member is not healthy");
+  }
+
+  @Test
+  void growsAClusterOfTwoBeforeItMovesAMember() {
+    cluster(1, 2);
+    wanted(1, 2, 4);
+    move(2);
+
+    assertThat(plan()).containsExactly(LEARNER);
+  }
+
+  @Test
+  void keepsAWipedMemberThatTheQuorumStillNeeds() {
+    cluster(1, 2, 3);
+    hosts.stop(name(3));
+    host(3).seen = false;
+    Map<HostName, HostState> states = hosts.look();
+    states.compute(name(2), (_, state) -> state.withData(new HostState.Data.None()));
+
+    assertThat(planOf(states)).containsExactly("refused: Data of a member is missing");
+  }
+
+  @Test
+  void bootstrapsNothingBesideTheDataOfALeavingMember() {
+    cluster(4);
+    hosts.stop(name(4));
+    wanted(1, 2, 3);
+    absent(4);
+
+    assertThat(plan()).containsExactly("node4: running: no -> yes");
+  }
+
+  @Test
+  void dissolvesOnlyIfEachHostAllowsIt() {
+    cluster(1, 2, 3);
+    none(1, 2);
+    absent(3);
+
+    assertThat(plan()).singleElement().asString().startsWith("refused");
+  }
+
+  @Test
+  void rebuildsNoClusterThatCanElectALeader() {
+    cluster(1, 2, 3);
+    List.of(1, 2).forEach(this::dies);
+    wanted("recover_from: node3\naccept_data_loss: true", 1, 2, 3);
+
+    assertThat(plan()).containsExactly("waits on node1");
+  }
+
+  @Test
+  void doesNotRebuildFromALostLog() {
+    quorumLost("recover_from: node1\naccept_data_loss: true");
+    Map<HostName, HostState> states = hosts.look();
+    states.compute(name(1), (_, state) -> state.withData(new HostState.Data.LostLog(host(1).data.orElseThrow())));
+
+    assertThat(planOf(states)).containsExactly("refused: No data to rebuild from");
+  }
+
+  @Test
+  void stopsTheOtherSurvivorBeforeARebuild() {
+    assertThat(planOf(twoSurvivors("recover_from: node2\naccept_data_loss: true", 10, 15)))
+        .startsWith("node1: running: yes -> no").contains("node1: data: present -> moved aside");
+  }
+
+  @Test
+  void handsTheLeadershipOverBeforeAMove() {
+    cluster(1, 2, 3);
+    move(1);
+
+    assertThat(plan()).startsWith("node1: leader: node1 -> another");
+  }
+
   // ---- pictures
 
   private void wanted(int... numbers) {

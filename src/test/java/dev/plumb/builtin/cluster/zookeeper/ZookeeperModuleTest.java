@@ -1,5 +1,6 @@
 package dev.plumb.builtin.cluster.zookeeper;
 
+import dev.plumb.change.ClusterPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.cluster.zookeeper.ZookeeperModule.Mode;
@@ -297,5 +298,43 @@ class ZookeeperModuleTest {
     assertThat(isReversible(args(1), stopped(1))).isTrue();
     assertThat(isReversible(args(1, ", peer_port: 2889"), stopped(1))).isFalse();
     assertThat(isReversible(args(1, ", peer_port: 2889"), good(1, Mode.FOLLOWER))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOT_SERVING", "STANDALONE"})
+  void countsNoServerOutsideTheEnsembleForARestart(Mode mode) {
+    zookeeper.scenario().host("a", args(1), older(1, Mode.LEADER, "/etc/a")).host("b", args(2), good(2, Mode.FOLLOWER))
+        .host("c", args(3), good(3, mode)).plan().isRefused("Restart would end the service");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OBSERVER", "STANDALONE"})
+  void countsOnlyVotersAsHoldersOfTheData(Mode mode) {
+    assertThat(planForDamage(good(2, mode))).doesNotContain("moved aside");
+  }
+
+  @Test
+  void stopsAServerBeforeItMovesItsData() {
+    assertThat(planForDamage(good(2, Mode.FOLLOWER))).containsSubsequence("systemctl stop", "move aside");
+  }
+
+  @Test
+  void restartsAHangingServerBeforeAnyOther() {
+    var rounds = zookeeper.scenario().host("a", args(1), older(1, Mode.FOLLOWER, "/etc/a")).host("b", args(2), good(2, Mode.LEADER))
+        .host("c", args(3), good(3, Mode.HANGING)).plan().rounds();
+
+    assertThat(((ClusterPlan.Needed<ServerState>) rounds.getFirst()).changes()).extracting(change -> change.host().value()).containsOnly("c");
+  }
+
+  @Test
+  void takesNoFailedQueryForAStoppedServer() {
+    assertThat(ZookeeperModule.readMode(Exec.Exited.of(127, "", "bash: not found"))).isInstanceOf(Reading.Unreadable.class);
+    assertThat(ZookeeperModule.readMode(Exec.Exited.of(124, "", ""))).isEqualTo(Reading.of(Mode.HANGING));
+    assertThat(ZookeeperModule.readMode(Exec.Exited.of(1, "", "Connection refused"))).isEqualTo(Reading.of(Mode.NOT_SERVING));
+  }
+
+  @Test
+  void blamesNoNewFileForDamagedData() {
+    assertThat(isReversible(args(1), new ServerState(stopped(1).daemon(), Mode.NOT_SERVING, true, new UnitJournal.LastLines(true, "")))).isFalse();
   }
 }
