@@ -1,3 +1,4 @@
 # title: check the owner of the record
 # include trust.sh
-trust "$d/managed"
+# A host on which plumb has recorded nothing can still have additions to prune.
+if [ -e "$d/managed" ] || [ -h "$d/managed" ]; then trust "$d/managed"; elif [ -e "$d" ]; then trust; fi
