@@ -75,7 +75,12 @@ public final class LabHosts {
   }
 
   public static Path inventory() {
-    return Path.of(status("inventory"));
+    return Inventory.FILE;
+  }
+
+  /** Each run of plumb needs it, and the lab's status takes a tenth of a second. */
+  private static final class Inventory {
+    static final Path FILE = Path.of(status("inventory"));
   }
 
   /** The control machine's address in the lab's network. */
