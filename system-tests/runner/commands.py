@@ -8,10 +8,10 @@ import sys
 from dataclasses import replace
 from pathlib import Path
 
-from processes import Process, take_down
+from processes import Process, layers_of, take_down
 from suites import BadInput, Job, Suites
 from tools import Tools
-from whole_run import WholeRun, lab_name
+from whole_run import VARIATIONS, WholeRun, lab_name
 
 USAGE = """\
 usage: system-tests/run                            lists the suites and their jobs
@@ -77,6 +77,9 @@ def _options(words: list[str]) -> argparse.Namespace:
 def _in_foreground(top: Path, jobs: list[Job]) -> bool:
     tools, chosen = Tools(top, jobs, dict(os.environ)), os.environ.get("PLUMB_LAB")
     lab, lines = chosen or lab_name(top, str(os.getpid())), []
+    notes = [f"The environment has {name}={os.environ[name]}." for name in sorted(VARIATIONS & os.environ.keys())]
+    if os.path.exists(layers_of(lab)):
+        notes.append(f"The lab's layers are from an earlier run, and lack your later edits. To drop them: lab/lab --name {lab} down --forget")
     for job in jobs:
         if missing := tools.missing(job):
             lines.append(f"NOT RUN {job.name}: it needs {missing}")
@@ -90,5 +93,5 @@ def _in_foreground(top: Path, jobs: list[Job]) -> bool:
             process.stop()
             if not (is_last and chosen):
                 take_down(top, job, lab, forget=is_last or not job.lab)
-    print("", *lines, sep="\n")
+    print("", *notes, *lines, sep="\n")
     return all(line.startswith("passed") for line in lines)

@@ -2,10 +2,10 @@
 
 import contextlib
 import os
-import shutil
 import signal
 import subprocess
 import time
+from collections.abc import Callable
 from pathlib import Path
 from typing import IO
 
@@ -30,15 +30,38 @@ class Process:
         return round(time.monotonic() - self.started)
 
     def stop(self) -> None:
-        """Sends SIGINT first, as a terminal does: the scripts then remove their packet filters and servers."""
-        try:
-            with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
-                os.killpg(self.child.pid, signal.SIGINT)
-                self.child.wait(CLEAN_UP_SECONDS)
-        finally:
-            with contextlib.suppress(ProcessLookupError):
-                os.killpg(self.child.pid, signal.SIGKILL)
-            self.child.wait()
+        _stop_group(self.child.pid, lambda: self.child.poll() is None)
+        self.child.wait()
+
+
+def _stop_group(leader: int, runs: Callable[[], bool]) -> None:
+    """Sends SIGINT first, as a terminal does: the scripts then remove their packet filters and servers."""
+    deadline = time.monotonic() + CLEAN_UP_SECONDS
+    try:
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(leader, signal.SIGINT)
+        while runs() and time.monotonic() < deadline:
+            time.sleep(0.02)
+    finally:
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(leader, signal.SIGKILL)
+
+
+def identity(pid: int) -> str:
+    """Ids are used again, so it has the boot and the start time too. It is empty for a process that has ended."""
+    try:
+        fields = Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].split()
+    except OSError:
+        return ""
+    return "" if fields[0] == "Z" else f"{pid} {fields[19]} {Path('/proc/sys/kernel/random/boot_id').read_text()}"
+
+
+def stop_survivor(note: Path) -> None:
+    """Stops the job whose identity is in this file, if it has outlived its runner."""
+    noted = note.read_text()
+    if noted and identity(pid := int(noted.split()[0])) == noted:
+        _stop_group(pid, lambda: identity(pid) == noted)
+    note.unlink()
 
 
 def take_down(top: Path, job: Job, lab: str, *, forget: bool) -> None:
@@ -46,5 +69,5 @@ def take_down(top: Path, job: Job, lab: str, *, forget: bool) -> None:
         subprocess.run([top / "lab/lab", "--name", lab, "down", *["--forget"] * forget], stdout=subprocess.DEVNULL, check=False)
 
 
-def drop_layers(lab: str) -> None:
-    shutil.rmtree(Path(os.environ.get("PLUMB_LAB_DIR", "/var/lib/plumb-lab"), "labs", lab, "layers"), ignore_errors=True)
+def layers_of(lab: str) -> Path:
+    return Path(os.environ.get("PLUMB_LAB_DIR", "/var/lib/plumb-lab"), "labs", lab, "layers")

@@ -32,8 +32,12 @@ class Progress:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError as error:
             raise BadInput("Another run of all is using this checkout. Wait for it, or use another clone.") from error
-        # Machines without a past, as in CI, take turns by the day.
-        saved = json.loads(self.file.read_text()) if self.file.exists() else {"number": int(time.time()) // 86400, "results": {}}
+        (directory / "index.lock").unlink(missing_ok=True)
+        try:
+            saved = json.loads(self.file.read_text())
+        except (FileNotFoundError, ValueError):
+            # Machines without a past, as in CI, take turns by the day.
+            saved = {"number": int(time.time()) // 86400, "results": {}}
         self.number: int = saved["number"]
         self.results = {name: Result(**result) for name, result in saved["results"].items()}
 

@@ -47,6 +47,8 @@ class Suites:
             for name, line in entry["jobs"].items():
                 words = shlex.split(line)
                 settings = dict(word.partition("=")[::2] for word in takewhile(lambda word: "=" in word, words))
+                if len(words) == len(settings):
+                    raise BadInput(f"{FILE}: The job {suite}.{name} names no script.")
                 script, *arguments = words[len(settings):]
                 self.jobs.append(Job(suite, f"{suite}.{name}", entry.get("needs", []), entry.get("lab", ""), settings, (top / FILE).parent / script, arguments))
 
@@ -57,5 +59,5 @@ class Suites:
     def of_script(self, name: str) -> list[Job]:
         if found := [job for job in self.jobs if name == job.script_name]:
             return found
-        problem = f"Only a script takes arguments, and {name} is a suite" if name in self.about else f"There is no suite, job or script {name}"
+        problem = f"Only a script takes arguments, and {name} is none" if any(name in (job.suite, job.name) for job in self.jobs) else f"There is no suite, job or script {name}"
         raise BadInput(f"{problem}. To list them: system-tests/run")

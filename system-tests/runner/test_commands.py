@@ -72,6 +72,17 @@ class CommandsTest(unittest.TestCase):
         self.assertEqual(self.call("all --keep-passed"), [])
         self.assertIn("2 of 2 jobs have passed, 1 of them before the last edit.", self.output)
 
+    def test_repeats_a_failure_with_every_input(self) -> None:
+        self.add("a", '[ -n "$PLUMB_TURN" ]')
+        self.call("all --every-input", 1)
+        self.call("all", 1)
+
+    def test_stops_the_job_of_a_killed_runner(self) -> None:
+        self.add("a", """mkdir ~/once || exit 0; trap 'echo stopped >>$LOG; exit' INT
+            until grep -qs . ~/.cache/*/*/a.one.pid; do sleep 0.1; done; kill -9 $PPID; while [ -e ~/once ]; do sleep 0.1; done""")
+        self.call("all", -9)
+        self.assertEqual(self.call("all"), ["stopped", "a"])
+
     def test_fails_if_files_change_during_a_job(self) -> None:
         self.add("a", "touch edited")
         self.call("all", 1)

@@ -13,7 +13,7 @@ TESTS = Path(__file__).resolve().parents[1]
 SUITES = Suites(TESTS.parent)
 CODE = {file: file.read_text(errors="replace") for file in TESTS.rglob("*") if file.is_file() and file.suffix in ("", ".sh", ".py")}
 # They select a place or a tool.
-HARMLESS = re.compile(r"PLUMB_\w+|PEER_\w+|XDG_\w+|HOME|JAVA_HOME|MAVEN_OPTS|TMPDIR|LOG|CLONE")
+HARMLESS = re.compile(r"PLUMB_\w+|PEER_\w+|XDG_\w+|HOME|JAVA_HOME|MAVEN_OPTS|TMPDIR|LOG")
 
 
 class ProjectTest(unittest.TestCase):

@@ -1,19 +1,21 @@
 """system-tests/run all: runs the jobs that have not passed yet, side by side."""
 
 import argparse
+import contextlib
 import hashlib
 import os
+import shutil
 import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from processes import Process, drop_layers, take_down
+from processes import Process, identity, layers_of, stop_survivor, take_down
 from progress import Progress, Result
 from suites import Job, Suites
 from tools import CACHE, Tools
 
 # With one of these variables, a script runs less, or something else, than its job stands for.
-VARIATIONS = {"ATTEMPTS", "ONLY", "PLUMB", "PLUMB_TURN", "SEED", "STACK", "TASKS", "TRIES", "VERIFY_OPTIONS"}
+VARIATIONS = {"ATTEMPTS", "CLONE", "ONLY", "PLUMB", "PLUMB_PROGRAMS", "PLUMB_TURN", "SEED", "STACK", "TASKS", "TRIES", "VERIFY_OPTIONS"}
 HANGING_SECONDS = 2 * 3600
 
 
@@ -28,10 +30,14 @@ class WholeRun:
         self.jobs = list({job.name: job for name in options.names for job in suites.named(name)}.values()) or suites.jobs
         self.progress = Progress(top, CACHE / lab_name(top, "run"))
         self.tree = self.progress.tree()
+        # The input that has failed may be in another third.
+        options.every_input |= any(result.every_input and not result.passed for result in self.progress.results.values())
         self.running: list[Process] = []
         self.not_run: dict[str, str] = {}
 
     def run(self) -> bool:
+        for note in self.progress.directory.glob("*.pid"):
+            stop_survivor(note)
         waiting = [job for job in self.jobs if not self._has_passed(job)]
         turn = {} if self.options.every_input else {"PLUMB_TURN": str(self.progress.number % 3)}
         inputs = {"PLUMB_SEED": str(self.progress.number)} | turn
@@ -42,9 +48,12 @@ class WholeRun:
         try:
             self._work([job for job in waiting if job.name not in self.not_run], tools)
         finally:
-            for process in self.running:
-                self._clean_up(process)
-            self._print_summary()
+            # A second Ctrl-C cuts only one step short.
+            with contextlib.ExitStack() as steps:
+                steps.callback(self._print_summary)
+                for process in self.running:
+                    print(f"{time.strftime('%T')} stopping {process.job.name}", flush=True)
+                    steps.callback(self._clean_up, process)
         passed = all(map(self._has_passed, self.jobs))
         if all(map(self._has_passed, self.suites.jobs)):
             self.progress.begin_next_run()
@@ -71,6 +80,7 @@ class WholeRun:
         print(f"{time.strftime('%T')} started {job.name}", flush=True)
         with self._log(job).open("w") as log:
             self.running.append(Process(job, tools, lab, log))
+        self._log(job).with_suffix(".pid").write_text(identity(self.running[-1].child.pid))
 
     def _end(self, process: Process, left: int) -> None:
         status = process.child.poll()
@@ -82,15 +92,17 @@ class WholeRun:
         self.running.remove(process)
 
     def _clean_up(self, process: Process) -> None:
-        process.stop()
-        take_down(self.top, process.job, process.lab, forget=not process.job.lab)
+        try:
+            process.stop()
+        finally:
+            take_down(self.top, process.job, process.lab, forget=not process.job.lab)
 
     def _drop_layers_unless(self, tree: str) -> None:
         """A layer has what the plumb of one tree has made."""
         origin = self.progress.directory / "layers"
         if not origin.exists() or origin.read_text() != tree:
             for lab in {job.lab for job in self.suites.jobs if job.lab}:
-                drop_layers(lab_name(self.top, lab))
+                shutil.rmtree(layers_of(lab_name(self.top, lab)), ignore_errors=True)
         origin.write_text(tree)
 
     def _has_passed(self, job: Job) -> bool:
