@@ -209,6 +209,7 @@ class PrivateTextTest extends TeamFixture {
     apply("file: {path: ~parts, state: directory}");
     sh("echo masterauth hush >~parts/new; chmod " + mode);
 
+    assertThat(plumb(6, ADOPT + " ~parts ~parts/*")).contains("Other users cannot read");
     assertThat(plumb(6, ADOPT) + plumb(0, ADOPT + " ~parts/new")).doesNotContain("hush");
     sh("test $(stat -c %a files/adopted-one~parts/new) = 600");
   }

@@ -28,6 +28,9 @@ final class Project {
   /** What the user types at prompts. */
   final Deque<String> typed = new ArrayDeque<>();
 
+  /** What happens while plumb waits at a prompt. */
+  Runnable atPrompt = () -> {};
+
   /** A command that starts plumb as a separate process. Empty: plumb runs within the test. */
   final List<String> launcher = new ArrayList<>();
 
@@ -77,7 +80,10 @@ final class Project {
                 variables,
                 folder,
                 Optional.empty(),
-                (_, _) -> Optional.ofNullable(typed.poll())))
+                (_, _) -> {
+                  atPrompt.run();
+                  return Optional.ofNullable(typed.poll());
+                }))
         .run(words);
   }
 

@@ -229,4 +229,31 @@ class PruneTest {
     run(0, "check", KEPT + skipped);
     assertThat(project.output()).contains("file h/site\n");
   }
+
+  @Test
+  void removesNothingThatAnotherRunAppliesDuringTheQuestion() {
+    run(0, "apply", SITE);
+    run(0, "apply", KEPT);
+    Project other = new Project(project.file(""));
+    project.atPrompt =
+        () -> assertThat(other.run("apply", at(KEPT + SITE))).as(other::output).isZero();
+    project.typed.add("yes");
+
+    run(6, "prune", KEPT);
+
+    assertThat(project.output()).contains("Applied meanwhile");
+    assertThat(file("site")).exists();
+  }
+
+  @Test
+  void restoresAllAndFailsIfATaskStaysBroken() {
+    String health =
+        "- {name: health, shell: 'cd @; test -e site || touch crashed; test ! -e crashed', changed_when: false, check_mode: false}";
+    run(0, "apply", SITE + "- copy: {dest: @unused, content: x}");
+
+    run(3, "prune", KEPT + health, "--yes");
+
+    assertThat(project.output()).contains("Check differs after the prune", "the task \"health\"");
+    assertThat(file("").toFile().list()).contains("crashed", "site", "unused");
+  }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -344,5 +345,62 @@ class VaultContentTest {
         "--diff");
 
     assertThat(project.output()).contains("would change").doesNotContain("last-secret", "+****");
+  }
+
+  private int withTwoIds(String line) throws IOException {
+    project.write("plain", "a");
+    project.write("of-dev", Vault.encrypt("a", new VaultPassword("dev", Secret.of("old pw"))));
+    project.write("of-prod", Vault.encrypt("a", new VaultPassword("prod", Secret.of("new pw"))));
+    project.variables.put(
+        "EDITOR", project.program("editor", SavedForm.CLEAN.of("#!/bin/sh\nprintf b >>\"$1\"\n")));
+    return project.plumb(("vault " + line + " --vault-id dev@old --vault-id prod@new").split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+      edit of-prod,                                     of-prod, prod, new, ab
+      edit of-dev,                                      of-dev,  dev,  old, ab
+      create made --encrypt-vault-id prod,              made,    prod, new, b
+      encrypt plain ./plain --encrypt-vault-id prod,    plain,   prod, new, a
+      encrypt plain --encrypt-vault-id dev --output to, to,      dev,  old, a
+      rekey of-prod of-dev --new-vault-id next@new,     of-dev,  next, new, a
+      """)
+  void encryptsForTheRightOneOfSeveralIds(
+      String line, String file, String id, String password, String text) throws IOException {
+    assertThat(withTwoIds(line)).as(project::output).isZero();
+
+    assertThat(project.file(file)).content().startsWith("$ANSIBLE_VAULT;1.2;AES256;" + id + "\n");
+    assertThat(project.plumb("vault", "view", file, "--vault-password-file", password)).isZero();
+    assertThat(project.output()).isEqualTo(text);
+  }
+
+  @Test
+  void encryptsAValueForTheNamedId() throws IOException {
+    assertThat(withTwoIds("encrypt-string a --encrypt-vault-id prod")).isZero();
+    assertThat(project.output()).contains(";AES256;prod\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+      encrypt plain,                               Several vault passwords
+      create made,                                 Several vault passwords
+      encrypt-string a,                            Several vault passwords
+      encrypt plain --encrypt-vault-id test,       No vault password
+      create plain --encrypt-vault-id dev,         File exists
+      encrypt plain of-dev --encrypt-vault-id dev, Already encrypted
+      decrypt of-dev plain,                        Not encrypted
+      decrypt of-dev of-prod --output made,        only one FILE
+      """)
+  void writesNothingForADoubtfulRequest(String line, String problem) throws IOException {
+    assertThat(withTwoIds(line)).isEqualTo(5);
+
+    assertThat(project.output()).contains(problem);
+    assertThat(project.file("plain")).hasContent("a");
+    assertThat(project.file("of-dev")).content().startsWith("$ANSIBLE_VAULT");
+    assertThat(project.file("made")).doesNotExist();
   }
 }

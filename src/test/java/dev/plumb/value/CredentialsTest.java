@@ -1,6 +1,5 @@
 package dev.plumb.value;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -66,7 +66,10 @@ class CredentialsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       %s -p%s                  | mysql mysqldump mysqladmin mysqlcheck mysqlimport mysqlpump mysqlshow mysqlbinlog
       %s -p%s                  | mariadb mariadb-dump mariadb-admin mariadb-check mariabackup xtrabackup 7z 7za
       %s -p %s                 | sshpass login mongo mongosh mongodump mongorestore mongoexport useradd usermod
@@ -83,6 +86,23 @@ class CredentialsTest {
       TOKEN_%s=%s              | PROD PRODUCTION STAGING DEV TEST OLD NEW B64
       """)
   void knowsEachProgramAndName(String form, String words) {
-    assertThat(words.split(" ")).allMatch(word -> Credentials.mask(form.formatted(word, "s3cret")).equals(form.formatted(word, Secret.MASK)));
+    assertThat(words.split(" "))
+        .allMatch(
+            word ->
+                Credentials.mask(form.formatted(word, "s3cret"))
+                    .equals(form.formatted(word, Secret.MASK)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {";", "|", "&", "\n"})
+  void forgetsAProgramOnlyAtTheEndOfItsCommand(String separator) {
+    assertThat(Credentials.mask("mysql -e 'a'" + separator + " cp -pr")).endsWith("-pr");
+    assertThat(Credentials.mask("mysql a\\" + separator + " -phush")).doesNotContain("hush");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'a;'", "\"a;\"", "'a|b'", "'a&b'", "a 2>&1"})
+  void remembersAProgramAfterASeparatorThatEndsNothing(String words) {
+    assertThat(Credentials.mask("mysql -e " + words + " -phush")).endsWith("-p" + Secret.MASK);
   }
 }

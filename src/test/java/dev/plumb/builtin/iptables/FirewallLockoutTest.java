@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.lockout.ManagementConnection;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FirewallLockoutTest {
@@ -128,5 +130,56 @@ class FirewallLockoutTest {
             To try the change anyway, with the host reverting it unless a new connection succeeds, set:
                 allow_lockout_risk: true\
             """);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+      -s 192.0.2.1/32,                           always
+      -s 192.0.2.8/32,                           never
+      -d 192.0.2.8/32,                           always
+      ! -d 192.0.2.8/32,                         never
+      -m iprange --src-range 192.0.2.0-192.0.2.1, always
+      -m iprange --dst-range 192.0.2.8-192.0.2.9, always
+      -m iprange --dst-range 192.0.2.1-192.0.2.7, never
+      -i eth,                                    never
+      -f,                                        never
+      -p tcp -m tcp --dport 23:80,               never
+      -p tcp -m tcp --sport 1025:65535,          maybe
+      -p tcp -m tcp --sport 1024:65534,          maybe
+      -p tcp -m tcp --sport 1024,                maybe
+      -m conntrack --ctstate NEW,                maybe
+      -m conntrack --ctstate ESTABLISHED,        maybe
+      -m conntrack --ctstate INVALID,            never
+      -m limit --limit 3/min,                    maybe
+      -m set --match-set admins src,             maybe
+      -m set ! --match-set admins src,           maybe
+      """)
+  void trustsOnlyACertainAcceptAndFearsEachPossibleDrop(String condition, String matches) {
+    String chains = ":X -|:Y -|-A INPUT " + condition;
+
+    assertThat(
+            List.of(
+                " -j ACCEPT|:INPUT DROP",
+                " -j RETURN|-A INPUT -j DROP",
+                " -j X|-A X -j ACCEPT|:INPUT DROP",
+                " -j X|-A X -j Y|-A Y -j ACCEPT|:INPUT DROP",
+                " -g X|-A INPUT -j DROP"))
+        .allMatch(rest -> of(chains + rest).isEmpty() == matches.equals("always"));
+    assertThat(List.of(" -j DROP", " -j X|-A X -j REJECT", " -g X|-A X -j DROP"))
+        .allMatch(rest -> of(chains + rest).isEmpty() == matches.equals("never"));
+    assertThat(of(chains + " -j X|-A INPUT -j X|-A X -j ACCEPT|:INPUT DROP")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NAT, PREROUTING, DNAT --to-destination 192.0.2.9",
+    "RAW, PREROUTING, DROP",
+    "MANGLE, POSTROUTING, DROP"
+  })
+  void followsPacketsThroughTheOtherTables(TableRef.Table table, String chain, String target) {
+    assertThat(of(table, IpVersion.IPV4, OPEN, ":%s ACCEPT|-A %<s -j %s".formatted(chain, target)))
+        .isPresent();
   }
 }

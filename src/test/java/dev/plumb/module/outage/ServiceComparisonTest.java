@@ -1,15 +1,12 @@
 package dev.plumb.module.outage;
 
-import java.util.Set;
-import dev.plumb.host.systemd.ActiveState;
-import dev.plumb.host.systemd.LoadState;
-import dev.plumb.host.systemd.UnitFileState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.module.outage.ServiceComparison.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -359,8 +356,17 @@ class ServiceComparisonTest {
   void expectsAStoppedServiceBackAfterAnUndo(String now) {
     List<ServiceOrder> stop = ServiceOrder.of(List.of("systemctl stop app"), true);
 
-    assertThat(new ServiceComparison(list(100, "a", unit("running")), list(110, "a", unit(now)), stop, 110, true, true).verdicts())
-        .singleElement().isInstanceOfSatisfying(Verdict.Down.class, down -> assertThat(down.ranBefore()).isTrue());
+    assertThat(
+            new ServiceComparison(
+                    list(100, "a", unit("running")),
+                    list(110, "a", unit(now)),
+                    stop,
+                    110,
+                    true,
+                    true)
+                .verdicts())
+        .singleElement()
+        .isInstanceOfSatisfying(Verdict.Down.class, down -> assertThat(down.ranBefore()).isTrue());
   }
 
   @Test
@@ -375,11 +381,14 @@ class ServiceComparisonTest {
   void waitsForADaemonToAnswerAReload(String note, String expected) {
     ServiceList now = list(110, "a", unit("running") + "@notes\napp.service reload " + note + "\n");
 
-    assertThat(verdict(list(100, "a", unit("running")), now, "pkill -HUP app")).startsWith(expected);
+    assertThat(verdict(list(100, "a", unit("running")), now, "pkill -HUP app"))
+        .startsWith(expected);
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       running,                        restart, ''
       running ReloadResult=exit-code, reload,  ''
       running NRestarts=1 since=99,   restart, app.service
@@ -388,11 +397,59 @@ class ServiceComparisonTest {
       failed Type=oneshot,            restart, ''
       failed TriggeredBy=app.timer,   restart, ''
       """)
-  void restartsNoDaemonThatServesAndTrustsNoneThatHasDied(String state, String remedy, String doubted) {
+  void restartsNoDaemonThatServesAndTrustsNoneThatHasDied(
+      String state, String remedy, String doubted) {
     ServiceList first = list(100, "a", unit(state));
 
-    assertThat(first.services().values()).flatMap(service -> ServiceCommands.start(service, 0).words()).contains(remedy);
-    assertThat(ServiceCommands.compare(first, List.of(), Set.of(), new Settle(Duration.ofSeconds(5), true), "").environment())
-        .containsEntry("PLUMB_DOUBTED", doubted).containsEntry("PLUMB_SETTLE", "500");
+    assertThat(first.services().values())
+        .flatMap(service -> ServiceCommands.start(service, 0).words())
+        .contains(remedy);
+    assertThat(
+            ServiceCommands.compare(
+                    first, List.of(), Set.of(), new Settle(Duration.ofSeconds(5), true), "")
+                .environment())
+        .containsEntry("PLUMB_DOUBTED", doubted)
+        .containsEntry("PLUMB_SETTLE", "500");
+  }
+
+  /** Each of app, api and queue needs the next unit. */
+  private static String chain(String state, String dependency, String db) {
+    return Stream.of(
+            state + " %s=api.service",
+            state + " Id=api.service Names=api.service %s=queue.service",
+            state + " Id=queue.service Names=queue.service %s=db.service",
+            db + " Id=db.service Names=db.service")
+        .map(each -> unit(each.replace("%s", dependency)).replace("@system", "\n@system"))
+        .collect(Collectors.joining());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+      Requires, running since=105,         apt-get upgrade,   api app queue
+      BindsTo,  running since=105,         apt-get upgrade,   api app queue
+      Requires, dead,                      systemctl stop db, api app queue
+      Requires, failed,                    true,              api app db queue
+      Wants,    failed,                    true,              db
+      Requires, running,                   true,              ''
+      Requires, dead Requires=app.service, true,              ''
+      """)
+  void followsRequirementsThroughStoppedUnits(
+      String dependency, String db, String command, String expected) {
+    ServiceList before = list(100, "a", chain("running", dependency, "running"));
+    ServiceList now = list(110, "a", chain("dead", dependency, db));
+
+    assertThat(
+            new ServiceComparison(
+                    before, now, ServiceOrder.of(List.of(command), true), 110, false, true)
+                .verdicts().stream()
+                    .flatMap(
+                        each ->
+                            each instanceof Verdict.Down down
+                                ? Stream.of(ServiceStatus.stem(down.service().name()))
+                                : Stream.<String>empty())
+                    .collect(Collectors.joining(" ")))
+        .isEqualTo(expected);
   }
 }

@@ -320,4 +320,23 @@ class PlanConsequencesTest {
     project.plan("- copy: {dest: DIR/out, content: x}");
     assertThat(project.apply()).as(project.output()).isZero();
   }
+
+  @Test
+  void staysUsedAfterAFailureThatFollowsAChange() throws IOException {
+    project.plan("- shell: echo ran >>DIR/log\n- command: 'false'");
+    assertThat(project.apply("--allow-unknown")).as(project::output).isEqualTo(3);
+
+    assertThat(project.apply("--allow-unknown")).as(project::output).isEqualTo(6);
+    assertThat(project.output()).contains("Plan already used");
+    assertThat(project.file("log")).hasContent("ran");
+  }
+
+  @Test
+  void appliesNoPlanWhoseUseItCannotRecord() throws IOException {
+    project.plan("- copy: {dest: DIR/out, content: x}");
+    project.write(".plumb/used-plans", "no directory");
+
+    assertThat(project.apply()).as(project::output).isEqualTo(6);
+    assertThat(project.file("out")).doesNotExist();
+  }
 }

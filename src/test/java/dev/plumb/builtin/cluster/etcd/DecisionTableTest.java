@@ -888,7 +888,9 @@ class DecisionTableTest {
   void doesNotRebuildFromALostLog() {
     quorumLost("recover_from: node1\naccept_data_loss: true");
     Map<HostName, HostState> states = hosts.look();
-    states.compute(name(1), (_, state) -> state.withData(new HostState.Data.LostLog(host(1).data.orElseThrow())));
+    states.compute(
+        name(1),
+        (_, state) -> state.withData(new HostState.Data.LostLog(host(1).data.orElseThrow())));
 
     assertThat(planOf(states)).containsExactly("refused: No data to rebuild from");
   }
@@ -896,7 +898,8 @@ class DecisionTableTest {
   @Test
   void stopsTheOtherSurvivorBeforeARebuild() {
     assertThat(planOf(twoSurvivors("recover_from: node2\naccept_data_loss: true", 10, 15)))
-        .startsWith("node1: running: yes -> no").contains("node1: data: present -> moved aside");
+        .startsWith("node1: running: yes -> no")
+        .contains("node1: data: present -> moved aside");
   }
 
   @Test
@@ -1026,5 +1029,12 @@ class DecisionTableTest {
       case ClusterPlan.Refused<HostState> refused ->
           List.of("refused: " + refused.reason().summary());
     };
+  }
+
+  @Test
+  void takesMoreThanHalfForAQuorum() {
+    assertThat(List.of(1, 2, 3, 4, 5, 6))
+        .map(ClusterView::quorum)
+        .containsExactly(1, 2, 2, 3, 3, 4);
   }
 }

@@ -518,4 +518,11 @@ class MesosMasterModuleTest {
                 .reversible())
         .isEqualTo(reversible);
   }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3"})
+  void takesMoreThanHalfForAQuorum(int count, int quorum) {
+    assertThat(masters.read(args(1, count, ", allow_even: true, quorum: " + quorum)).majority())
+        .isEqualTo(quorum);
+  }
 }

@@ -1,10 +1,10 @@
 package dev.plumb.builtin.cluster.zookeeper;
 
-import dev.plumb.change.ClusterPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.cluster.zookeeper.ZookeeperModule.Mode;
 import dev.plumb.builtin.cluster.zookeeper.ZookeeperModule.ServerState;
+import dev.plumb.change.ClusterPlan;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.host.systemd.UnitJournal;
@@ -15,8 +15,10 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -303,8 +305,13 @@ class ZookeeperModuleTest {
   @ParameterizedTest
   @CsvSource({"NOT_SERVING", "STANDALONE"})
   void countsNoServerOutsideTheEnsembleForARestart(Mode mode) {
-    zookeeper.scenario().host("a", args(1), older(1, Mode.LEADER, "/etc/a")).host("b", args(2), good(2, Mode.FOLLOWER))
-        .host("c", args(3), good(3, mode)).plan().isRefused("Restart would end the service");
+    zookeeper
+        .scenario()
+        .host("a", args(1), older(1, Mode.LEADER, "/etc/a"))
+        .host("b", args(2), good(2, Mode.FOLLOWER))
+        .host("c", args(3), good(3, mode))
+        .plan()
+        .isRefused("Restart would end the service");
   }
 
   @ParameterizedTest
@@ -315,26 +322,78 @@ class ZookeeperModuleTest {
 
   @Test
   void stopsAServerBeforeItMovesItsData() {
-    assertThat(planForDamage(good(2, Mode.FOLLOWER))).containsSubsequence("systemctl stop", "move aside");
+    assertThat(planForDamage(good(2, Mode.FOLLOWER)))
+        .containsSubsequence("systemctl stop", "move aside");
   }
 
   @Test
   void restartsAHangingServerBeforeAnyOther() {
-    var rounds = zookeeper.scenario().host("a", args(1), older(1, Mode.FOLLOWER, "/etc/a")).host("b", args(2), good(2, Mode.LEADER))
-        .host("c", args(3), good(3, Mode.HANGING)).plan().rounds();
+    var rounds =
+        zookeeper
+            .scenario()
+            .host("a", args(1), older(1, Mode.FOLLOWER, "/etc/a"))
+            .host("b", args(2), good(2, Mode.LEADER))
+            .host("c", args(3), good(3, Mode.HANGING))
+            .plan()
+            .rounds();
 
-    assertThat(((ClusterPlan.Needed<ServerState>) rounds.getFirst()).changes()).extracting(change -> change.host().value()).containsOnly("c");
+    assertThat(((ClusterPlan.Needed<ServerState>) rounds.getFirst()).changes())
+        .extracting(change -> change.host().value())
+        .containsOnly("c");
   }
 
   @Test
   void takesNoFailedQueryForAStoppedServer() {
-    assertThat(ZookeeperModule.readMode(Exec.Exited.of(127, "", "bash: not found"))).isInstanceOf(Reading.Unreadable.class);
-    assertThat(ZookeeperModule.readMode(Exec.Exited.of(124, "", ""))).isEqualTo(Reading.of(Mode.HANGING));
-    assertThat(ZookeeperModule.readMode(Exec.Exited.of(1, "", "Connection refused"))).isEqualTo(Reading.of(Mode.NOT_SERVING));
+    assertThat(ZookeeperModule.readMode(Exec.Exited.of(127, "", "bash: not found")))
+        .isInstanceOf(Reading.Unreadable.class);
+    assertThat(ZookeeperModule.readMode(Exec.Exited.of(124, "", "")))
+        .isEqualTo(Reading.of(Mode.HANGING));
+    assertThat(ZookeeperModule.readMode(Exec.Exited.of(1, "", "Connection refused")))
+        .isEqualTo(Reading.of(Mode.NOT_SERVING));
   }
 
   @Test
   void blamesNoNewFileForDamagedData() {
-    assertThat(isReversible(args(1), new ServerState(stopped(1).daemon(), Mode.NOT_SERVING, true, new UnitJournal.LastLines(true, "")))).isFalse();
+    assertThat(
+            isReversible(
+                args(1),
+                new ServerState(
+                    stopped(1).daemon(),
+                    Mode.NOT_SERVING,
+                    true,
+                    new UnitJournal.LastLines(true, ""))))
+        .isFalse();
+  }
+
+  /** Plans for the first servers of an ensemble. Only the first one has a problem. */
+  private String firstRound(int size, int others, boolean isDamaged) {
+    List<String> servers =
+        IntStream.rangeClosed(1, size).mapToObj(id -> id + "=192.0.2." + id).toList();
+    var scenario = zookeeper.scenario();
+    for (int id = 1; id <= others + 1; id++) {
+      String args = "id: %d, servers: %s, allow_even: true".formatted(id, servers);
+      ServiceState daemon = daemon("active", zookeeper.read("{" + args + "}").files());
+      scenario.host(
+          "node" + id,
+          "{" + args + (id == 1 && !isDamaged ? ", settings: {maxClientCnxns: 9}}" : "}"),
+          id == 1 && isDamaged
+              ? new ServerState(
+                  daemon, Mode.NOT_SERVING, true, new UnitJournal.LastLines(true, "no epoch"))
+              : new ServerState(daemon, id == 2 ? Mode.LEADER : Mode.FOLLOWER, true));
+    }
+    return scenario.plan().rounds().getFirst().toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4"})
+  void restartsAServerOnlyBesideEnoughOthers(int size, int needed) {
+    assertThat(firstRound(size, needed, false)).contains("systemctl restart");
+    assertThat(firstRound(size, needed - 1, false)).contains("Restart would end the service");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1, false", "4, 2, false", "4, 3, true", "5, 2, false", "5, 3, true"})
+  void takesHalfOfTheServersForTooFewCopiesOfTheData(int size, int others, boolean moves) {
+    assertThat(firstRound(size, others, true).contains("moved aside")).isEqualTo(moves);
   }
 }
