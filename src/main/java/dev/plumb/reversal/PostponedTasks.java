@@ -9,6 +9,7 @@ import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.Stage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.services.DeadServices;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.value.HostName;
@@ -28,7 +29,8 @@ final class PostponedTasks {
    */
   static void verify(EngineRun run, Play last) {
     PlayContext shared = run.shared();
-    Map<HostName, Set<Place>> postponed = shared.tasks().services().dead().postponed();
+    DeadServices dead = shared.tasks().services().dead();
+    Map<HostName, Set<Place>> postponed = dead.postponed();
     if (postponed.isEmpty() || shared.tasks().interruption().isRequested()) {
       return;
     }
@@ -37,6 +39,9 @@ final class PostponedTasks {
             postponed.containsKey(result.host())
                 && !result.ignored()
                 && (result.problem().isPresent()
+                    // The repair can make it due. An earlier command only makes it unknown.
+                    || (dead.wasDone(result.host(), result.place())
+                        && result.status() == Status.CHANGED)
                     || (postponed.getOrDefault(result.host(), Set.of()).contains(result.place())
                         && result.status() != Status.OK
                         && result.status() != Status.SKIPPED));

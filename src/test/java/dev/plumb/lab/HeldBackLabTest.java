@@ -1,12 +1,13 @@
 package dev.plumb.lab;
 
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a run must leave alone because something else on the host may need it. */
 @OnTheLab
@@ -22,12 +23,15 @@ class HeldBackLabTest {
   @Test
   void destroysNothingWhileATaskWaitsForADeadService() throws IOException {
     Files.writeString(Files.createDirectory(folder.resolve("tree")).resolve("new"), "");
-    LabHosts.output(HOST, """
+    LabHosts.output(
+        HOST,
+        """
         cd /mnt; touch removed deleted; useradd ann; mkdir tree; touch tree/extra
         printf '[Service]\\nExecStartPre=/bin/false\\nExecStart=/bin/true\\n' >/etc/systemd/system/till.service
         ! systemctl start till
         """);
-    String tasks = """
+    String tasks =
+        """
         - service: {name: till, state: started}
         - copy: {dest: /mnt/repair, content: x}
         - file: {path: /mnt/removed, state: absent}
@@ -39,14 +43,22 @@ class HeldBackLabTest {
         """;
 
     assertThat(LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(3).out())
-        .contains("postponed, because till.service is down", "found /mnt/deleted /mnt/removed /mnt/repair /mnt/tree/extra");
+        .contains(
+            "postponed, because till.service is down",
+            "found /mnt/deleted /mnt/removed /mnt/repair /mnt/tree/extra");
     assertThat(LabHosts.output(HOST, "id -un ann")).isEqualTo("ann");
   }
 
   @Test
   void prunesNoProgramThatSystemdOrCronStarts() {
-    LabHosts.apply(folder, HOST, "- {copy: {dest: '/mnt/${item}', content: x}, loop: [unit, drop-in, job, system, user, unused]}").endedWith(0);
-    LabHosts.output(HOST, """
+    LabHosts.apply(
+            folder,
+            HOST,
+            "- {copy: {dest: '/mnt/${item}', content: x}, loop: [unit, drop-in, job, system, user, unused]}")
+        .endedWith(0);
+    LabHosts.output(
+        HOST,
+        """
         cd /etc/systemd/system; mkdir till.service.d
         echo ExecStart=/mnt/unit >till.service
         echo ExecStop=/mnt/drop-in >till.service.d/stop.conf
@@ -58,42 +70,139 @@ class HeldBackLabTest {
 
     LabHosts.plumb("prune", folder.resolve("play.yml").toString(), "-y").endedWith(0);
 
-    assertThat(LabHosts.output(HOST, "ls /mnt").lines()).containsExactly("drop-in", "job", "system", "unit", "user");
+    assertThat(LabHosts.output(HOST, "ls /mnt").lines())
+        .containsExactly("drop-in", "job", "system", "unit", "user");
   }
 
   @Test
   void prunesNoAccountAndNoFileWithAnotherMode() {
-    LabHosts.apply(folder, HOST, """
+    LabHosts.apply(
+            folder,
+            HOST,
+            """
         - group: {name: crew}
         - user: {name: ann, create_home: false}
         - user: {name: nobody, groups: [staff], append: true}
         - {copy: {dest: '/mnt/${item}', content: x, mode: '0644'}, loop: [closed, unused]}
-        """).endedWith(0);
+        """)
+        .endedWith(0);
     LabHosts.output(HOST, "chmod 600 /mnt/closed");
     LabHosts.apply(folder, HOST, "- copy: {dest: /etc/till, content: x}").endedWith(0);
 
     LabHosts.plumb("prune", folder.resolve("play.yml").toString(), "-y").endedWith(0);
 
-    assertThat(LabHosts.output(HOST, "ls /mnt; id -un ann; id -Gn nobody; grep -o ^crew /etc/group").lines()).containsExactly("closed", "ann", "nogroup staff", "crew");
+    assertThat(
+            LabHosts.output(HOST, "ls /mnt; id -un ann; id -Gn nobody; grep -o ^crew /etc/group")
+                .lines())
+        .containsExactly("closed", "ann", "nogroup staff", "crew");
+  }
+
+  @Test
+  void prunesNoAccessThatASkippedTaskDeclares() throws IOException {
+    String key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDZQuPeGe5yUisSPwzhoaX1mAulbzMmb5jGrzsApAGK";
+    LabHosts.output(
+        HOST,
+        """
+        groupadd crew; for name in ann bob eve; do useradd -m -G crew $name; done
+        mkdir ~ann/.ssh; for end in 'a module' 'b line' 'c added'; do echo "%s$end"; done >~ann/.ssh/authorized_keys
+        chown -R ann: ~ann/.ssh
+        """
+            .formatted(key));
+    Path play =
+        Files.writeString(
+            folder.resolve("play.yml"),
+            """
+        - hosts: node2
+          vars: {plumb_exclusive: {groups: [crew], authorized_keys: [ann]}}
+          tasks:
+            - when: false
+              block:
+                - user: {name: ann, groups: [crew]}
+                - user: {name: bob, groups: 'staff,crew'}
+                - user: {name: eve, groups: [staff]}
+                - authorized_key: {user: ann, key: %1$sa}
+                - lineinfile: {path: /home/ann/.ssh/authorized_keys, line: %1$sb}
+        """
+                .formatted(key));
+
+    LabHosts.plumb("prune", play.toString(), "-y").endedWith(0);
+
+    assertThat(
+            LabHosts.output(
+                    HOST,
+                    "getent group crew | cut -d: -f4; cut -d' ' -f3 ~ann/.ssh/authorized_keys")
+                .lines())
+        .containsExactly("ann,bob", "module", "line");
+  }
+
+  /** Lets two services fail. Returns a playbook that repairs till after these tasks. */
+  private String repairAfter(String tasks) throws IOException {
+    LabHosts.output(
+        HOST,
+        """
+        cd /etc/systemd/system
+        printf '[Service]\\nExecStartPre=/bin/test -e /mnt/good\\nExecStart=/bin/sleep 1d\\n' | tee unneeded.service >till.service
+        ! systemctl start till unneeded
+        """);
+    return Files.writeString(
+            folder.resolve("play.yml"),
+            """
+        - hosts: node2
+          tasks:
+        %s
+            - {copy: {dest: /mnt/good, content: x}, notify: restart}
+          handlers:
+            - {name: restart, command: systemctl restart till}
+        """
+                .formatted(tasks.indent(4)))
+        .toString();
   }
 
   @Test
   void failsForAPostponedTaskAfterAHandlerHasRepairedItsService() throws IOException {
-    LabHosts.output(HOST, """
-        printf '[Service]\\nExecStartPre=/bin/test -e /mnt/good\\nExecStart=/bin/sleep 1d\\n' >/etc/systemd/system/till.service
-        ! systemctl start till
-        """);
-    Path play = Files.writeString(folder.resolve("play.yml"), """
-        - hosts: node2
-          tasks:
-            - service: {name: till, state: started}
-            - shell: touch /mnt/migrated
-            - {copy: {dest: /mnt/good, content: x}, notify: restart}
-          handlers:
-            - {name: restart, command: systemctl restart till}
+    String play =
+        repairAfter("- service: {name: till, state: started}\n- shell: touch /mnt/migrated");
+
+    assertThat(LabHosts.plumb("apply", play, "--safe").endedWith(3).out())
+        .contains("has yet to run. Apply again.");
+    assertThat(LabHosts.output(HOST, "ls /mnt; systemctl is-active till").lines())
+        .containsExactly("good", "active");
+
+    LabHosts.plumb("apply", play, "--safe").endedWith(0);
+    assertThat(LabHosts.output(HOST, "ls /mnt; systemctl is-failed unneeded").lines())
+        .containsExactly("good", "migrated", "failed");
+  }
+
+  @Test
+  void repairsInOneApplyBesideCommandsThatAreEarlierReadOnlyOrDone() throws IOException {
+    String play =
+        repairAfter(
+            """
+        - command: touch /mnt/earlier
+        - service: {name: till, state: started}
+        - {command: echo read, changed_when: false, check_mode: false, register: answer}
+        - copy: {dest: '/mnt/${answer.stdout}', content: x}
+        - command: {cmd: touch /mnt/again, creates: /mnt/earlier}
+        - command: {cmd: touch /mnt/again, removes: /mnt/gone}
+        - {command: touch /mnt/skipped, when: false}
         """);
 
-    assertThat(LabHosts.plumb("apply", play.toString(), "--safe").endedWith(3).out()).contains("has yet to run. Apply again.");
-    assertThat(LabHosts.output(HOST, "ls /mnt; systemctl is-active till").lines()).containsExactly("good", "active");
+    assertThat(LabHosts.plumb("apply", play, "--safe").endedWith(0).out())
+        .contains("postponed, because till.service is down");
+    assertThat(LabHosts.output(HOST, "ls /mnt; systemctl is-active till").lines())
+        .containsExactly("earlier", "good", "read", "active");
+  }
+
+  @Test
+  void failsForACommandThatTheRepairMakesDue() throws IOException {
+    String play =
+        repairAfter(
+            """
+        - service: {name: till, state: started}
+        - command: {cmd: touch /mnt/migrated, onlyif: systemctl is-active till}
+        """);
+
+    assertThat(LabHosts.plumb("apply", play, "--safe").endedWith(3).out())
+        .contains("has yet to run. Apply again.");
   }
 }

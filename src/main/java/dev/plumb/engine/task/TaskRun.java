@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.ResultCause;
@@ -9,6 +10,7 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.services.DeadServices;
 import dev.plumb.language.dialect.AnsibleRule;
@@ -20,6 +22,7 @@ import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.TimedResult;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
+import dev.plumb.state.Reading;
 import dev.plumb.value.Heap;
 import dev.plumb.value.Value;
 import java.time.LocalDateTime;
@@ -120,7 +123,7 @@ public final class TaskRun {
           context
               .gate()
               .leftOut(call, task)
-              .or(() -> heldBack(call))
+              .or(() -> heldBack(call, rest))
               .orElseGet(() -> unlessPostponed(call, intercepted(call, rest)));
     };
   }
@@ -132,15 +135,28 @@ public final class TaskRun {
         : interceptor.around(call, () -> runWithRetries(call, rest));
   }
 
-  private Optional<Outcome> heldBack(ModuleCall<?, ?> call) {
+  private Optional<Outcome> heldBack(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
     DeadServices dead = context.services().dead();
     if (task.checks() || !dead.holdsBack(task.host().name(), call)) {
       return Optional.empty();
     }
-    dead.addUnknown(task.host().name(), task.instance().task().location().place());
+    if (isDoneCommand(call, rest)) {
+      dead.addDone(task.host().name(), call);
+    } else {
+      dead.addUnknown(task.host().name(), task.instance().task().location().place());
+    }
     return Optional.of(
         Outcome.unknown("postponed, because it may depend on an earlier postponed task")
             .because(ResultCause.Kind.POSTPONED));
+  }
+
+  private <S extends Record, T> boolean isDoneCommand(
+      ModuleCall<S, T> call, List<PreparedTask.Item> rest) {
+    return call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
+        && call.query() == Query.NONE
+        && call.module() instanceof TaskModule<S, T> module
+        && new HostCall<>(call, module, task, rest).probe() instanceof Reading.Observed<T>(T state)
+        && module.plan(call.spec(), state) instanceof Plan.InSync<T>;
   }
 
   private Outcome unlessPostponed(ModuleCall<?, ?> call, Outcome outcome) {
