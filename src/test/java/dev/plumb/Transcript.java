@@ -106,7 +106,8 @@ public record Transcript(Path file) {
                 assertThat(scripts())
                     .isSubsetOf(
                         outputs.stream()
-                            .flatMap(each -> each.join().lines().dropWhile(line -> !line.equals(RAN)))
+                            .flatMap(
+                                each -> each.join().lines().dropWhile(line -> !line.equals(RAN)))
                             .toList())));
     return tests.stream();
   }

@@ -1,6 +1,5 @@
 package dev.plumb.cli;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -529,7 +528,8 @@ class AnsiblePluginsTest {
     String task =
         "- synchronize: {src: site/, dest: '{{ playbook_dir }}/to', rsync_opts: [--chmod=F700]}";
     // src/build/tools.sh unpacks it there.
-    String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
+    String cache =
+        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
     project.variables.put("ANSIBLE_COLLECTIONS_PATH", cache + "/plumb-ci");
     assumeTrue(
         project.run("ansible-playbook", "- ansible.posix.at:", "--syntax-check") == 0,

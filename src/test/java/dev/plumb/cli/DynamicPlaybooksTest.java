@@ -1,8 +1,8 @@
 package dev.plumb.cli;
 
-import dev.plumb.lab.MethodCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.lab.MethodCalls;
 import dev.plumb.process.TestEnvironments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,7 +11,6 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -587,8 +586,13 @@ class DynamicPlaybooksTest {
         "all: {hosts: {d: {ansible_host: 127.0.0.1, ansible_port: %d, %s}}}\n"
             .formatted(port, variable));
 
-    long pauses = MethodCalls.during("dev.plumb.transport.ssh.RetryPauses::afterConnect",
-        () -> assertThat(plumb("check", "- {hosts: all, tasks: [{ping: {}}]}\n")).contains("refused"), folder);
+    long pauses =
+        MethodCalls.during(
+            "dev.plumb.transport.ssh.RetryPauses::afterConnect",
+            () ->
+                assertThat(plumb("check", "- {hosts: all, tasks: [{ping: {}}]}\n"))
+                    .contains("refused"),
+            folder);
 
     assertThat(pauses).isEqualTo(2);
   }

@@ -485,6 +485,7 @@ class OwnersTest extends TeamFixture {
     commit();
     plumb(0, "apply site.yml -i shop.ini");
 
-    assertThat(plumb(5, "undo last -i blog.ini")).contains("The latest run of this inventory is from another project.");
+    assertThat(plumb(5, "undo last -i blog.ini"))
+        .contains("The latest run of this inventory is from another project.");
   }
 }

@@ -260,7 +260,10 @@ class UndoTest {
     project.write("h/removed/below/a", "data");
     project.program("h/opened/a", new byte[0]);
     Files.createSymbolicLink(file("link"), Path.of("old"));
-    run(0, "apply", """
+    run(
+        0,
+        "apply",
+        """
         - file: {path: @removed, state: absent}
         - file: {path: @opened, state: directory, recurse: true, mode: "0755"}
         - lineinfile: {path: @link, line: more}
@@ -276,7 +279,10 @@ class UndoTest {
   @Test
   void showsNoTextOfATaskWithoutDiffOrOfAFileThatALinkHasReplaced() {
     project.write("h/key", "swordfish");
-    run(0, "apply", """
+    run(
+        0,
+        "apply",
+        """
         - {copy: {dest: @old, content: hunter2}, diff: false}
         - file: {path: @key, src: old, state: link, force: true}
         """);

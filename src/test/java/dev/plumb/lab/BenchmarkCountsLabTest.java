@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Counts what bench/site.yml costs a host. The figures do not depend on the machine or its load.
  *
- * <p>A run with changes lists the services twice, in 53 processes. Seven ask systemd and its journal.
- * The others select the few units to describe, which saves more time than it takes, and the young daemons to wait for.
+ * <p>A run with changes lists the services twice, in 53 processes. Seven ask systemd and its
+ * journal. The others select the few units to describe, which saves more time than it takes, and
+ * the young daemons to wait for.
  */
 @OnTheLab
 @NewHosts(value = "node0", packages = "strace")

@@ -1,16 +1,17 @@
 package dev.plumb.restore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.plumb.module.ModuleRegistry;
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.plumb.remote.Exec;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RestorationRulesTest {
 
@@ -24,7 +25,9 @@ class RestorationRulesTest {
 
   /** The states are lines of file-state.sh. An interrupted run has noted none. */
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       # the run has left, the host has
       S 81a4 1 1;D new, S 8180 0 0;D old,   InSync
       S 81a4 1 1;D new, S 81a4 1 1;D new,   Needed
@@ -44,19 +47,43 @@ class RestorationRulesTest {
       interrupted,      S 81a4 1 1;D other, Refused
       """)
   void restoresOnlyAFileThatNobodyElseHasChanged(String left, String now, String expected) {
-    Optional<FileState> after = left.equals("interrupted") ? Optional.empty() : Optional.of(state(left));
-    var probe = new FormerFile("/srv/a", state("S 8180 0 0;D old"), after, Set.of("sent"), Set.of(), false, Optional.empty()).probe(new ModuleRegistry(List.of()));
-    List<Exec> answers = List.of(Exec.Exited.of(0, now.replace(';', '\n'), ""), Exec.Exited.of(0, "", ""));
+    Optional<FileState> after =
+        left.equals("interrupted") ? Optional.empty() : Optional.of(state(left));
+    var probe =
+        new FormerFile(
+                "/srv/a",
+                state("S 8180 0 0;D old"),
+                after,
+                Set.of("sent"),
+                Set.of(),
+                false,
+                Optional.empty())
+            .probe(new ModuleRegistry(List.of()));
+    List<Exec> answers =
+        List.of(Exec.Exited.of(0, now.replace(';', '\n'), ""), Exec.Exited.of(0, "", ""));
 
-    assertThat(probe.read(answers.subList(0, probe.questions().size())).map(outlook -> outlook.plan().getClass().getSimpleName()))
+    assertThat(
+            probe
+                .read(answers.subList(0, probe.questions().size()))
+                .map(outlook -> outlook.plan().getClass().getSimpleName()))
         .isEqualTo(Reading.of(expected));
   }
 
   @Test
   void knowsWhatGrantsAccess() {
-    assertThat(List.of("user", "database role", "account", "authorized key", "membership of", "htpasswd entry"))
+    assertThat(
+            List.of(
+                "user",
+                "database role",
+                "account",
+                "authorized key",
+                "membership of",
+                "htpasswd entry"))
         .allMatch(kind -> Thing.named("", kind, "a", true).grantsAccess());
-    assertThat("motd sudoers sudoers.d/a doas.conf authorized_keys2 authorized_principals .htpasswd pg_hba.conf polkit-1/rules.d/a".split(" "))
-        .filteredOn(file -> !Thing.line(RemotePath.of("/etc/" + file), "a", "a").grantsAccess()).containsExactly("motd");
+    assertThat(
+            "motd sudoers sudoers.d/a doas.conf authorized_keys2 authorized_principals .htpasswd pg_hba.conf polkit-1/rules.d/a"
+                .split(" "))
+        .filteredOn(file -> !Thing.line(RemotePath.of("/etc/" + file), "a", "a").grantsAccess())
+        .containsExactly("motd");
   }
 }

@@ -1,11 +1,12 @@
 package dev.plumb.value;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RedactionTest {
 
@@ -13,7 +14,17 @@ class RedactionTest {
 
   @Test
   void masksAVariableByItsName() {
-    for (String name : List.of("pass", "db_password", "db.passwd", "passphrase", "SECRET", "token", "apikey", "api_key", "private_key")) {
+    for (String name :
+        List.of(
+            "pass",
+            "db_password",
+            "db.passwd",
+            "passphrase",
+            "SECRET",
+            "token",
+            "apikey",
+            "api_key",
+            "private_key")) {
       Redaction own = new Redaction();
       own.registerByName(name, Value.text("1234"));
 
@@ -26,7 +37,8 @@ class RedactionTest {
     redaction.register(Secret.of("hunter2"));
 
     for (String text : List.of("login hunter2", "token=abcdefg")) {
-      assertThat(redaction.head(text, 9)).isEqualTo(text.substring(0, 6) + Secret.MASK.substring(0, 3));
+      assertThat(redaction.head(text, 9))
+          .isEqualTo(text.substring(0, 6) + Secret.MASK.substring(0, 3));
       assertThat(Secret.MASK).endsWith(redaction.tail(text, 3));
     }
   }
@@ -35,7 +47,9 @@ class RedactionTest {
   void masksEachLineAndOverlappingSecrets() {
     redaction.register(Secret.of(" 'abcdefgh'\nbcde\nghijk"));
 
-    assertThat(List.of("abcdefgh", "bcde", "abcdefghijk")).map(redaction::apply).containsOnly(Secret.MASK);
+    assertThat(List.of("abcdefgh", "bcde", "abcdefghijk"))
+        .map(redaction::apply)
+        .containsOnly(Secret.MASK);
   }
 
   @ParameterizedTest
@@ -53,7 +67,9 @@ class RedactionTest {
     redaction.register(Secret.of("a! horse-battery"));
     redaction.registerCredential("TOKEN", "blue staple");
 
-    assertThat(List.of("a!", "horse", "blue")).map(redaction::applyByWord).containsOnly(Secret.MASK);
+    assertThat(List.of("a!", "horse", "blue"))
+        .map(redaction::applyByWord)
+        .containsOnly(Secret.MASK);
   }
 
   @Test
@@ -65,7 +81,9 @@ class RedactionTest {
     List<String> names = List.of("a hunter2", "a swordfish", "a hsifdrows", "a shop");
     names.forEach(name -> redaction.registerName(name, "a ${b}"));
 
-    assertThat(names).filteredOn(name -> redaction.apply(name).equals(name)).containsExactly("a shop");
+    assertThat(names)
+        .filteredOn(name -> redaction.apply(name).equals(name))
+        .containsExactly("a shop");
     assertThat(redaction.withoutNames().apply("a shop")).isEqualTo("a " + Secret.MASK);
   }
 

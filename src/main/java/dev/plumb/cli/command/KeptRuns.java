@@ -208,8 +208,9 @@ final class KeptRuns {
             || saved.stream().anyMatch(each -> identities.contains(each.run().project())))) {
       throw new BadInputException(
           "Run of another project",
-          "The latest run %s is from another project. Name a run by its ID:".formatted(
- undoable().indexOf(latest) > 0 ? "of this inventory" : "on these hosts")
+          "The latest run %s is from another project. Name a run by its ID:"
+                  .formatted(
+                      undoable().indexOf(latest) > 0 ? "of this inventory" : "on these hosts")
               + candidates());
     }
     if (changers.stream()

@@ -1,7 +1,5 @@
 package dev.plumb.builtin.disk;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.plumb.change.Plan;
 import dev.plumb.change.Plan.CheckVerdict;
 import dev.plumb.host.text.MountEntry;
@@ -9,6 +7,8 @@ import dev.plumb.module.ModuleHarness;
 import dev.plumb.value.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DiskModulesTest {
 
@@ -83,8 +83,11 @@ class DiskModulesTest {
   @ParameterizedTest
   @CsvSource({"defaults, remount", "ro, 'remount,ro'"})
   void remountsWithTheOptionsOfTheTask(String opts, String expected) {
-    mount.plan(DATA + "remounted, opts: " + opts + "}", found(LINE, true))
-        .acts(Plan.CheckVerdict.CHANGES, "mount point: mounted -> remounted\n  run mount -o " + expected + " /srv/my data\n");
+    mount
+        .plan(DATA + "remounted, opts: " + opts + "}", found(LINE, true))
+        .acts(
+            Plan.CheckVerdict.CHANGES,
+            "mount point: mounted -> remounted\n  run mount -o " + expected + " /srv/my data\n");
   }
 
   @Test

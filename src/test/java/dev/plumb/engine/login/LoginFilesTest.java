@@ -1,6 +1,5 @@
 package dev.plumb.engine.login;
 
-import dev.plumb.value.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.remote.BecomeOptions;
@@ -9,6 +8,7 @@ import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import dev.plumb.value.UserName;
 import java.util.List;
@@ -75,17 +75,26 @@ class LoginFilesTest {
 
   @Test
   void seesEachFileAndProgramOfALogin() {
-    assertThat(List.of("rm /etc/pam.d/sshd", "rm .ssh/authorized_keys", "usermod -L ann", "chsh ann")).allMatch(LoginFilesTest::mayChange);
+    assertThat(
+            List.of("rm /etc/pam.d/sshd", "rm .ssh/authorized_keys", "usermod -L ann", "chsh ann"))
+        .allMatch(LoginFilesTest::mayChange);
   }
 
   @Test
   void savesTheSettingsOfSshdSudoAndPam() {
     assertThat(LoginFiles.copy("ann", BecomeOptions.SUDO).questions().getFirst().words())
-        .contains("etc/ssh/sshd_config", "etc/ssh/sshd_config.d", "etc/sudoers", "etc/sudoers.d", "etc/pam.d");
+        .contains(
+            "etc/ssh/sshd_config",
+            "etc/ssh/sshd_config.d",
+            "etc/sudoers",
+            "etc/sudoers.d",
+            "etc/pam.d");
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       # from, to,       same,  keeps the account, new password, locked
       bob,    eve,      true,  true,  false, false
       rule,   other,    false, true,  false, false
@@ -96,12 +105,19 @@ class LoginFilesTest {
       old:5,  new:0,    false, true,  false, true
       old:5:::::, new:5:::::1, false, true, false, false
       """)
-  void comparesTwoCopies(String from, String to, boolean same, boolean keeps, boolean hasNew, boolean locks) {
-    String text = "shell /bin/sh\ngroup admins:7:ann,bob\nshadow ann:$6$salt$old:5::::::\nfiles\nrule\n";
+  void comparesTwoCopies(
+      String from, String to, boolean same, boolean keeps, boolean hasNew, boolean locks) {
+    String text =
+        "shell /bin/sh\ngroup admins:7:ann,bob\nshadow ann:$6$salt$old:5::::::\nfiles\nrule\n";
     LoginCopy before = new LoginCopy(Bytes.utf8(text));
     LoginCopy now = new LoginCopy(Bytes.utf8(text.replace(from, to)));
 
-    assertThat(List.of(now.isSameAs(before), now.keepsAccountOf(before), now.hasNewPassword("ann", before), now.locks("ann", before)))
+    assertThat(
+            List.of(
+                now.isSameAs(before),
+                now.keepsAccountOf(before),
+                now.hasNewPassword("ann", before),
+                now.locks("ann", before)))
         .containsExactly(same, keeps, hasNew, locks);
   }
 }

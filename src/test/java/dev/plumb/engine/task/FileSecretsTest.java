@@ -1,25 +1,29 @@
 package dev.plumb.engine.task;
 
-import dev.plumb.value.Bytes;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.plumb.value.FileMode;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.plumb.value.Redaction;
-import dev.plumb.value.Secret;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.plumb.engine.session.ShownFile;
 import dev.plumb.module.internal.ShowsLines;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.Redaction;
+import dev.plumb.value.Secret;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class FileSecretsTest {
 
-  private static String masked(String path, String text, boolean isPrivate, Optional<ShowsLines.Hints> hints) {
+  private static String masked(
+      String path, String text, boolean isPrivate, Optional<ShowsLines.Hints> hints) {
     ShownFile.Texts file = new ShownFile.Texts(path, Bytes.EMPTY, Bytes.utf8(text), isPrivate);
-    return text.lines().map(new FileSecrets(file, hints, new Redaction())::mask).collect(Collectors.joining("\n"));
+    return text.lines()
+        .map(new FileSecrets(file, hints, new Redaction())::mask)
+        .collect(Collectors.joining("\n"));
   }
 
   private static String copied(String path, String text) {
@@ -27,7 +31,9 @@ class FileSecretsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       true,  shadow gshadow shadow- .htpasswd htpasswd.site htdigest .pgpass .netrc a/passwd
       true,  pass db_password passphrases db.pw secret Secrets token tokens credentials .erlang.cookie
       true,  apikey privatekey secretkey keyfile wifi.psk tls.key host_key secrets/db
@@ -35,50 +41,68 @@ class FileSecretsTest {
       false, passwd pam.d/passwd cron.d/token sudoers.d/token logrotate.d/token token.sh monkey
       """)
   void masksAWholeFileByItsName(boolean expected, String names) {
-    assertThat(names.split(" ")).allMatch(name -> copied("/etc/" + name, "two words").equals(Secret.MASK) == expected);
+    assertThat(names.split(" "))
+        .allMatch(name -> copied("/etc/" + name, "two words").equals(Secret.MASK) == expected);
   }
 
   @ParameterizedTest
-  @CsvSource({"token, 0644, false, true", "a, 0640, false, true", "a, 0644, true, true", "a, 0644, false, false"})
-  void masksASingleWordByItsSourceOrMode(String source, String mode, boolean isPrivate, boolean expected) {
+  @CsvSource({
+    "token, 0644, false, true",
+    "a, 0640, false, true",
+    "a, 0644, true, true",
+    "a, 0644, false, false"
+  })
+  void masksASingleWordByItsSourceOrMode(
+      String source, String mode, boolean isPrivate, boolean expected) {
     var hints = new ShowsLines.Hints(source, Optional.of(new FileMode(Integer.parseInt(mode, 8))));
 
-    assertThat(masked("/etc/a", "abcdef==", isPrivate, Optional.of(hints))).isEqualTo(expected ? Secret.MASK : "abcdef==");
+    assertThat(masked("/etc/a", "abcdef==", isPrivate, Optional.of(hints)))
+        .isEqualTo(expected ? Secret.MASK : "abcdef==");
   }
 
   @Test
   void masksWhatFollowsAKnownBeginning() {
-    assertThat("""
+    assertThat(
+            """
         $1$ $5$ $6$ $7$ $2a$ $2b$ $2x$ $2y$ $y$ $gy$ $apr1$ $argon2id$ {SHA} {SSHA512} AGE-SECRET-KEY-
         <password> <passwd> <secret> <token> 'AUTH_KEY',' 'AUTH_SALT',' PresharedKey= client-key-data:
-        """.split("\\s"))
+        """
+                .split("\\s"))
         .allMatch(start -> copied("/etc/a", start + "a1".repeat(10)).equals(start + Secret.MASK));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {
-    "requirepass <<swordfish>>",
-    "-----BEGIN RSA PRIVATE KEY-----\n<<MIIEow>>\n<<AAAA==>>\n-----END RSA PRIVATE KEY-----\nafter",
-    "-----BEGIN OpenVPN Static key V1-----\n<<0a1b2c>>",
-    "before\nPrivate-Lines: 1\n<<AAAAIA>>",
-    "-----BEGIN PRIVATE KEY-----<<MIIEowMIIEowMIIEow>>-----END"})
+  @ValueSource(
+      strings = {
+        "requirepass <<swordfish>>",
+        "-----BEGIN RSA PRIVATE KEY-----\n<<MIIEow>>\n<<AAAA==>>\n-----END RSA PRIVATE KEY-----\nafter",
+        "-----BEGIN OpenVPN Static key V1-----\n<<0a1b2c>>",
+        "before\nPrivate-Lines: 1\n<<AAAAIA>>",
+        "-----BEGIN PRIVATE KEY-----<<MIIEowMIIEowMIIEow>>-----END"
+      })
   void masksWhatIsMarked(String text) {
-    assertThat(copied("/etc/a", text.replaceAll("<<|>>", ""))).isEqualTo(text.replaceAll("<<.*?>>", Secret.MASK));
+    assertThat(copied("/etc/a", text.replaceAll("<<|>>", "")))
+        .isEqualTo(text.replaceAll("<<.*?>>", Secret.MASK));
   }
 
   @Test
   void masksTheKeyThatAPublicTextReplaces() {
     for (String path : List.of("/etc/a.key", "/etc/a")) {
-      Bytes key = Bytes.utf8(path.endsWith("key") ? "MIIEow" : "-----BEGIN PRIVATE KEY-----\nMIIEow");
+      Bytes key =
+          Bytes.utf8(path.endsWith("key") ? "MIIEow" : "-----BEGIN PRIVATE KEY-----\nMIIEow");
       var file = new ShownFile.Texts(path, key, Bytes.utf8("-----BEGIN CERTIFICATE-----"), false);
 
-      assertThat(new FileSecrets(file, Optional.of(ShowsLines.Hints.NONE), new Redaction()).mask("MIIEow")).isEqualTo(Secret.MASK);
+      assertThat(
+              new FileSecrets(file, Optional.of(ShowsLines.Hints.NONE), new Redaction())
+                  .mask("MIIEow"))
+          .isEqualTo(Secret.MASK);
     }
   }
 
   @ParameterizedTest
   @CsvSource({"/etc/cron.d/a, run", "/etc/a, @daily", "/etc/a, @reboot", "/etc/a, 0 1 * * *"})
   void masksTheCredentialsOfARenderedJob(String path, String start) {
-    assertThat(masked(path, start + " a --token=b", false, Optional.empty())).isEqualTo(start + " a --token=" + Secret.MASK);
+    assertThat(masked(path, start + " a --token=b", false, Optional.empty()))
+        .isEqualTo(start + " a --token=" + Secret.MASK);
   }
 }

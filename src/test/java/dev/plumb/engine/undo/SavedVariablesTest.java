@@ -1,14 +1,15 @@
 package dev.plumb.engine.undo;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.restore.Words;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
-import org.junit.jupiter.api.Test;
 import dev.plumb.value.Value;
-import dev.plumb.restore.Words;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SavedVariablesTest {
 
@@ -20,13 +21,24 @@ class SavedVariablesTest {
   void givesAHostNoSecret() {
     Redaction redaction = new Redaction();
     redaction.register(Secret.of("hunter2"));
-    Map<String, Value> variables = Map.of("login", Value.text("ann:hunter2"), "ansible_password", Value.text("swordfish"), "stage", Value.text("test"));
+    Map<String, Value> variables =
+        Map.of(
+            "login",
+            Value.text("ann:hunter2"),
+            "ansible_password",
+            Value.text("swordfish"),
+            "stage",
+            Value.text("test"));
 
-    assertThat(SavedVariables.of(variables, redaction).stored()).contains("test").doesNotContain("hunter2", "swordfish");
+    assertThat(SavedVariables.of(variables, redaction).stored())
+        .contains("test")
+        .doesNotContain("hunter2", "swordfish");
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       a,            ["v1.2"],    true
       ansible_host, "b",         false
       plumb_safe,   "b",         false

@@ -1,18 +1,19 @@
 package dev.plumb.engine.validation;
 
-import dev.plumb.value.Bytes;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.plumb.remote.Exec;
-import dev.plumb.value.HostName;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.plumb.value.RemotePath;
-import org.junit.jupiter.api.Test;
-import dev.plumb.engine.event.ValidationResult;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.engine.validation.ViewEntry.Edit;
 import dev.plumb.engine.validation.ViewEntry.Gap;
 import dev.plumb.engine.validation.ViewEntry.Source;
+import dev.plumb.remote.Exec;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Judges {@code nginx -t} after a task with {@code no_log} has written a site. */
 class JudgementTest {
@@ -33,12 +34,22 @@ class JudgementTest {
   }
 
   private static ValidatorVerdict verdict(HostView before, HostView after, List<Gap> gaps) {
-    Edit site = new Edit(task(true), ViewEntry.Operation.WRITE, RemotePath.of("/etc/nginx/site"), List.of(), Bytes.EMPTY);
-    return new Judgement(List.of(site, KnownProgram.NGINX.validator(task(false), "", List.of())), 1, gaps, after).verdict(before);
+    Edit site =
+        new Edit(
+            task(true),
+            ViewEntry.Operation.WRITE,
+            RemotePath.of("/etc/nginx/site"),
+            List.of(),
+            Bytes.EMPTY);
+    return new Judgement(
+            List.of(site, KnownProgram.NGINX.validator(task(false), "", List.of())), 1, gaps, after)
+        .verdict(before);
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       # on the host, in the view, what the view lacks
       0,           0,                     '', PASSED
       1 bad,       0,                     '', PASSED
@@ -69,9 +80,13 @@ class JudgementTest {
       0,           1 getpwnam ann, ACCOUNT ann,            NOT_VALIDATED
       0,           1 getpwnam ann, ACCOUNT bob,            FAILED
       """)
-  void claimsOnlyWhatTheViewProves(String before, String after, String gap, ValidationResult.Kind expected) {
+  void claimsOnlyWhatTheViewProves(
+      String before, String after, String gap, ValidationResult.Kind expected) {
     String[] parts = gap.split(" ", 2);
-    List<Gap> gaps = gap.isEmpty() ? List.of() : List.of(new Gap(task(false), Gap.Kind.valueOf(parts[0]), parts[1]));
+    List<Gap> gaps =
+        gap.isEmpty()
+            ? List.of()
+            : List.of(new Gap(task(false), Gap.Kind.valueOf(parts[0]), parts[1]));
 
     assertThat(verdict(view(before), view(after), gaps).result()).isEqualTo(expected);
   }
@@ -81,12 +96,16 @@ class JudgementTest {
     HostView after = view("0");
     after.omitted().add("/etc/nginx");
 
-    assertThat(verdict(view("0"), after, List.of()).result()).isEqualTo(ValidationResult.Kind.NOT_VALIDATED);
+    assertThat(verdict(view("0"), after, List.of()).result())
+        .isEqualTo(ValidationResult.Kind.NOT_VALIDATED);
   }
 
   @Test
   void hidesOutputThatMayQuoteASecret() {
     assertThat(verdict(view("0"), view("1 bad"), List.of()).source().hidden()).isTrue();
-    assertThat(HostView.lines(Exec.Exited.of(1, "whole\n" + "x".repeat(HostView.OUTPUT_LIMIT - 6), ""))).containsExactly("whole");
+    assertThat(
+            HostView.lines(
+                Exec.Exited.of(1, "whole\n" + "x".repeat(HostView.OUTPUT_LIMIT - 6), "")))
+        .containsExactly("whole");
   }
 }

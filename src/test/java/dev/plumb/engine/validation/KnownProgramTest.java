@@ -1,16 +1,19 @@
 package dev.plumb.engine.validation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.plumb.remote.Command;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class KnownProgramTest {
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       nginx -t,           /etc/nginx/%s, nginx.conf sites-enabled/a
       apachectl -t,       /etc/%s/a.conf, apache2 httpd
       haproxy -c,         /etc/haproxy/%s, haproxy.cfg
@@ -25,18 +28,39 @@ class KnownProgramTest {
       systemd-analyze,    /etc/systemd/system/a.%s, service socket timer path mount automount target
       """)
   void findsTheValidatorOfAFile(String title, String path, String parts) {
-    assertThat(parts.split(" ")).allSatisfy(part -> assertThat(KnownProgram.titlesOf(path.formatted(part))).singleElement().asString().startsWith(title));
+    assertThat(parts.split(" "))
+        .allSatisfy(
+            part ->
+                assertThat(KnownProgram.titlesOf(path.formatted(part)))
+                    .singleElement()
+                    .asString()
+                    .startsWith(title));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cron.d/a.sh", "sudoers.d/a.b", "sudoers.d/a~", "ssh/sshd_config.d/a", "postgresql/15/main/pg_hba.conf", "postgresql/15/main/pg_ident.conf"})
+  @ValueSource(
+      strings = {
+        "cron.d/a.sh",
+        "sudoers.d/a.b",
+        "sudoers.d/a~",
+        "ssh/sshd_config.d/a",
+        "postgresql/15/main/pg_hba.conf",
+        "postgresql/15/main/pg_ident.conf"
+      })
   void passesNoFileThatItsValidatorSkips(String name) {
-    assertThat(KnownProgram.ALL).filteredOn(program -> program.subjectOf("/etc/" + name).isPresent())
+    assertThat(KnownProgram.ALL)
+        .filteredOn(program -> program.subjectOf("/etc/" + name).isPresent())
         .anyMatch(program -> program.script().endsWith("exit 127"));
   }
 
   @ParameterizedTest
-  @CsvSource({"nginx -t, nginx, true", "apachectl configtest, apache2 httpd, true", "haproxy -c, haproxy, true", "/usr/sbin/sshd -t, ssh sshd, true", "fail2ban-client -t, fail2ban, false"})
+  @CsvSource({
+    "nginx -t, nginx, true",
+    "apachectl configtest, apache2 httpd, true",
+    "haproxy -c, haproxy, true",
+    "/usr/sbin/sshd -t, ssh sshd, true",
+    "fail2ban-client -t, fail2ban, false"
+  })
   void knowsTheUnitsThatRejectedFilesWouldStop(String command, String units, boolean reports) {
     KnownProgram program = KnownProgram.runBy(Command.of(command.split(" "))).orElseThrow();
 
@@ -45,7 +69,9 @@ class KnownProgramTest {
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       systemctl restart a.service,             true,  true
       sudo /bin/systemctl try-restart a,       true,  true
       /bin/sh -c systemctl reload-or-restart a, true, true
@@ -55,6 +81,7 @@ class KnownProgramTest {
       systemctl enable --now a,                false, false
       """)
   void seesThatACommandMakesAServiceReadItsFiles(String line, boolean renews, boolean loads) {
-    assertThat(ServiceControl.of(List.of(line))).contains(new ServiceControl(List.of("a"), renews, loads));
+    assertThat(ServiceControl.of(List.of(line)))
+        .contains(new ServiceControl(List.of("a"), renews, loads));
   }
 }

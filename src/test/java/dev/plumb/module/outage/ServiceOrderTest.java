@@ -1,16 +1,19 @@
 package dev.plumb.module.outage;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceOrderTest {
 
   /** A service that counts as stopped on purpose is no outage. */
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       starts UNIT,      systemctl %s a, start restart reload force-reload try-restart reload-or-restart try-reload-or-restart
       starts UNIT,      systemctl %s --now a, enable
       starts UNIT,      /usr/bin/%s a, systemd-run
@@ -28,11 +31,13 @@ class ServiceOrderTest {
       '',               %s -d a, rm
       """)
   void readsWhatACommandAsks(String expected, String line, String words) {
-    assertThat(words.split(" ")).allSatisfy(word -> assertThat(orders(line.formatted(word))).isEqualTo(expected));
+    assertThat(words.split(" "))
+        .allSatisfy(word -> assertThat(orders(line.formatted(word))).isEqualTo(expected));
   }
 
   private static String orders(String line) {
     return ServiceOrder.of(List.of(line.split(" ")), true).stream()
-        .map(order -> (order.starts() ? "starts " : "stops ") + order.kind()).collect(Collectors.joining());
+        .map(order -> (order.starts() ? "starts " : "stops ") + order.kind())
+        .collect(Collectors.joining());
   }
 }

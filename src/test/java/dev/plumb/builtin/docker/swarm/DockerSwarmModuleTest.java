@@ -501,30 +501,51 @@ class DockerSwarmModuleTest {
 
   @Test
   void takesTheManagerOfAnotherSwarmOutOnlyByForce() {
-    all(MANAGER, on(0, manager(0))).host("node1", ABSENT, on(1, manager(1))).plan().isRefused("Hosts are in different swarms");
-    all(MANAGER, on(0, manager(0))).host("node1", WORKER, on(1, manager(2), worker(1))).plan().isRefused("Hosts are in different swarms");
+    all(MANAGER, on(0, manager(0)))
+        .host("node1", ABSENT, on(1, manager(1)))
+        .plan()
+        .isRefused("Hosts are in different swarms");
+    all(MANAGER, on(0, manager(0)))
+        .host("node1", WORKER, on(1, manager(2), worker(1)))
+        .plan()
+        .isRefused("Hosts are in different swarms");
   }
 
   @Test
   void dissolvesNoSwarmThatAnotherManagerKeeps() {
     String force = "{state: absent, force: true}";
 
-    assertThat(changes(running(List.of(force), manager(0), manager(1)))).startsWith("node0: role of node0: manager -> worker");
-    running(List.of(ABSENT, force), manager(0), worker(1)).plan().isRefused("Swarm would have no manager");
+    assertThat(changes(running(List.of(force), manager(0), manager(1))))
+        .startsWith("node0: role of node0: manager -> worker");
+    running(List.of(ABSENT, force), manager(0), worker(1))
+        .plan()
+        .isRefused("Swarm would have no manager");
   }
 
   @Test
   void prunesNoNodeThatRunsOrMayBelongToAnUnreachableHost() {
     String yaml = "{members: [node0, node1], prune: true}";
-    SwarmNode unlabelled = new SwarmNode("id1", "h1", "", "10.0.0.1", NodeRole.WORKER, "down", Vote.NONE, "");
+    SwarmNode unlabelled =
+        new SwarmNode("id1", "h1", "", "10.0.0.1", NodeRole.WORKER, "down", Vote.NONE, "");
 
-    running(List.of(yaml), manager(0), unlabelled, worker(2)).unreachable("node1", yaml).plan().isInSync();
+    running(List.of(yaml), manager(0), unlabelled, worker(2))
+        .unreachable("node1", yaml)
+        .plan()
+        .isInSync();
   }
 
   @Test
   void changesNoRoleWhileANodeIsNotReady() {
-    for (SwarmNode unsettled : List.of(node(2, NodeRole.WORKER, "down", Vote.NONE), node(2, NodeRole.MANAGER, "ready", Vote.UNREACHABLE))) {
-      assertThat(running(List.of(MANAGER, MANAGER, "{}"), manager(0), worker(1), unsettled).plan().rounds()).first().isInstanceOf(ClusterPlan.Waiting.class);
+    for (SwarmNode unsettled :
+        List.of(
+            node(2, NodeRole.WORKER, "down", Vote.NONE),
+            node(2, NodeRole.MANAGER, "ready", Vote.UNREACHABLE))) {
+      assertThat(
+              running(List.of(MANAGER, MANAGER, "{}"), manager(0), worker(1), unsettled)
+                  .plan()
+                  .rounds())
+          .first()
+          .isInstanceOf(ClusterPlan.Waiting.class);
     }
   }
 
@@ -532,7 +553,12 @@ class DockerSwarmModuleTest {
   void recoversNeitherFromALeavingHostNorBesideALeader() {
     String yaml = "{recover_from: node0}";
 
-    all(yaml, OUTSIDE, OUTSIDE).host("node0", "{recover_from: node0, state: absent}", leaderless(0, "id0", "id1")).plan().isRefused("Cannot recover from this host");
-    assertThat(all(yaml, on(0, manager(0), manager(1)), OUTSIDE).plan().rounds()).first().isInstanceOf(ClusterPlan.Waiting.class);
+    all(yaml, OUTSIDE, OUTSIDE)
+        .host("node0", "{recover_from: node0, state: absent}", leaderless(0, "id0", "id1"))
+        .plan()
+        .isRefused("Cannot recover from this host");
+    assertThat(all(yaml, on(0, manager(0), manager(1)), OUTSIDE).plan().rounds())
+        .first()
+        .isInstanceOf(ClusterPlan.Waiting.class);
   }
 }
