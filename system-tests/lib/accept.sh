@@ -155,12 +155,6 @@ in_turn() { # INPUT...
   printf '%s\n' "$@" | awk -v turn="${PLUMB_TURN-}" -v count=$# 'turn == "" || count < 3 || (NR - 1) % 3 == turn'
 }
 
-cluster_is_there() {
-  "$lab" up >/dev/null 2>&1
-  run apply >"$dir/out"
-  ((status == 0)) || check "the cluster comes up" false
-}
-
 # The value of a variable in the lab's inventory.
 variable() {
   "$plumb" inventory host "${hosts[0]}" -i "$inventory" | python3 -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1]])' "$1"
@@ -179,8 +173,4 @@ edit_inventory() {
       grep -E '^    (calico|mesos_master|mesos_agent)[a-z_0-9]*: ' "$inventory"
     fi
   } >>inventory/hosts.yml
-}
-
-millis() {
-  echo $(($(date +%s%N) / 1000000))
 }
