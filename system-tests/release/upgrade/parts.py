@@ -45,7 +45,7 @@ def examples(recording: Recording) -> None:
     shutil.copytree(recording.release / "examples", recording.project / "examples")
     converge(recording, "examples/motd.yml -i localhost, -c local")
     converge(recording, "examples/web.yml -i LAB --limit node0")
-    LAB.output("node0", "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends git nginx postgresql")
+    LAB.output("node0", "apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends git nginx postgresql")
     # Its last task reports that npm is missing.
     for command in "check", "apply", "check":
         recording.run(f"{command} examples/modules-yaml/site.yml -i LAB --limit node0 -D", works=False)
