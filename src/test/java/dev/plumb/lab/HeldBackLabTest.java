@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a run must leave alone because something else on the host may need it. */
 @OnTheLab
@@ -16,6 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 class HeldBackLabTest {
 
   private static final String HOST = "node2";
+
+  /** Both tasks are postponed, and in sync after the repair. */
+  private static final String START_AND_COPY =
+      """
+      - service: {name: till, state: started}
+      - copy: {src: /srv/data/, dest: /srv/copy, remote_src: true}
+      """;
 
   @TempDir Path folder;
 
@@ -35,8 +44,8 @@ class HeldBackLabTest {
         - service: {name: till, state: started}
         - copy: {dest: /mnt/repair, content: x}
         - file: {path: /mnt/removed, state: absent}
-        - command: rm /mnt/deleted
         - synchronize: {src: tree/, dest: /mnt/tree, delete: true}
+        - command: rm /mnt/deleted
         - user: {name: ann, state: absent}
         - {find: {paths: /mnt, recurse: true}, register: found}
         - debug: {msg: "found ${found.files?map(file -> file.path)?sort?join(' ')}"}
@@ -135,14 +144,14 @@ class HeldBackLabTest {
         .containsExactly("ann,bob", "module", "line");
   }
 
-  /** Lets two services fail. Returns a playbook that repairs till after these tasks. */
+  /** Lets three services fail. Returns a playbook that repairs till after these tasks. */
   private String repairAfter(String tasks) throws IOException {
     LabHosts.output(
         HOST,
         """
-        cd /etc/systemd/system
-        printf '[Service]\\nExecStartPre=/bin/test -e /mnt/good\\nExecStart=/bin/sleep 1d\\n' | tee unneeded.service >till.service
-        ! systemctl start till unneeded
+        mkdir /srv/data /srv/copy; cd /etc/systemd/system
+        printf '[Service]\\nExecStartPre=/bin/test -e /mnt/good\\nExecStart=/bin/sleep 1d\\n' | tee unneeded.service postgresql.service >till.service
+        ! systemctl start till unneeded postgresql
         """);
     return Files.writeString(
             folder.resolve("play.yml"),
@@ -160,8 +169,7 @@ class HeldBackLabTest {
 
   @Test
   void failsForAPostponedTaskAfterAHandlerHasRepairedItsService() throws IOException {
-    String play =
-        repairAfter("- service: {name: till, state: started}\n- shell: touch /mnt/migrated");
+    String play = repairAfter(START_AND_COPY + "- shell: touch /mnt/migrated");
 
     assertThat(LabHosts.plumb("apply", play, "--safe").endedWith(3).out())
         .contains("has yet to run. Apply again.");
@@ -177,9 +185,9 @@ class HeldBackLabTest {
   void repairsInOneApplyBesideCommandsThatAreEarlierReadOnlyOrDone() throws IOException {
     String play =
         repairAfter(
-            """
-        - command: touch /mnt/earlier
-        - service: {name: till, state: started}
+            "- command: touch /mnt/earlier\n"
+                + START_AND_COPY
+                + """
         - {command: echo read, changed_when: false, check_mode: false, register: answer}
         - copy: {dest: '/mnt/${answer.stdout}', content: x}
         - command: {cmd: touch /mnt/again, creates: /mnt/earlier}
@@ -194,11 +202,49 @@ class HeldBackLabTest {
   }
 
   @Test
-  void failsForACommandThatTheRepairMakesDue() throws IOException {
+  void runsTheCommandsOfARepairWhileNoDataWaits() throws IOException {
     String play =
         repairAfter(
             """
         - service: {name: till, state: started}
+        - file: {path: /mnt/gone, state: absent}
+        - shell: printf x >/mnt/good
+        - command: systemctl restart till
+        """);
+
+    assertThat(LabHosts.plumb("apply", play, "--safe").endedWith(0).out())
+        .contains("postponed, because till.service is down");
+    assertThat(LabHosts.output(HOST, "systemctl is-active till")).isEqualTo("active");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "postgresql_db: {name: shop, state: dump, target: /srv/shop.sql}",
+        "postgresql_db: {name: shop, state: restore, target: /etc/hostname}"
+      })
+  void runsNoCommandBehindDataThatWaits(String copy) throws IOException {
+    String play =
+        repairAfter(
+            """
+        - postgresql_user: {name: ann}
+        - command: touch /mnt/before
+        - %s
+        - command: touch /mnt/after
+        """
+                .formatted(copy));
+
+    LabHosts.plumb("apply", play, "--safe").endedWith(3);
+
+    assertThat(LabHosts.output(HOST, "ls /mnt").lines()).containsExactly("before", "good");
+  }
+
+  @Test
+  void failsForACommandThatTheRepairMakesDue() throws IOException {
+    String play =
+        repairAfter(
+            START_AND_COPY
+                + """
         - command: {cmd: touch /mnt/migrated, onlyif: systemctl is-active till}
         """);
 

@@ -205,6 +205,11 @@ public record ModuleCall<S extends Record, T>(
     return module instanceof TaskModule<S, T> alone ? alone.effects(spec) : List.of();
   }
 
+  /** Returns whether it is a command line of the playbook that may change its host. */
+  public boolean isChangingCommand() {
+    return instance.task().has(ModuleTrait.TAKES_COMMAND_LINE) && query == Query.NONE;
+  }
+
   /** Returns whether its module never changes a host. */
   public boolean hasReadOnlyModule() {
     return module() instanceof ReadOnlyModule;

@@ -10,7 +10,6 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.services.DeadServices;
 import dev.plumb.language.dialect.AnsibleRule;
@@ -143,7 +142,7 @@ public final class TaskRun {
     if (isDoneCommand(call, rest)) {
       dead.addDone(task.host().name(), call);
     } else {
-      dead.addUnknown(task.host().name(), task.instance().task().location().place());
+      dead.addPostponed(task.host().name(), call);
     }
     return Optional.of(
         Outcome.unknown("postponed, because it may depend on an earlier postponed task")
@@ -152,8 +151,7 @@ public final class TaskRun {
 
   private <S extends Record, T> boolean isDoneCommand(
       ModuleCall<S, T> call, List<PreparedTask.Item> rest) {
-    return call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
-        && call.query() == Query.NONE
+    return call.isChangingCommand()
         && call.module() instanceof TaskModule<S, T> module
         && new HostCall<>(call, module, task, rest).probe() instanceof Reading.Observed<T>(T state)
         && module.plan(call.spec(), state) instanceof Plan.InSync<T>;
