@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class SignOfLife implements AutoCloseable {
 
+  private static final String RUN = "run.";
+
   private final Bus bus;
   private final String key;
   private final Map<String, Value> description;
@@ -50,7 +52,7 @@ final class SignOfLife implements AutoCloseable {
 
   /** Returns the entry of the submission that waits for a run. */
   static String ofRun(String run) {
-    return "run." + run;
+    return RUN + run;
   }
 
   String key() {
@@ -78,9 +80,17 @@ final class SignOfLife implements AutoCloseable {
                       ? bus.alive().create(key, sign)
                       : bus.alive().update(key, sign, revision));
     } catch (Bus.RefusedRequestException e) {
+      Optional<KeyValueEntry> found = bus.find(bus.alive(), key);
+      // NATS 2.9 can lose a new entry just after its cluster has regained the majority. A run that
+      // nobody else has continued goes on. A worker cannot: others may have taken its leases.
+      if (found.isEmpty() && revision != 0 && key.startsWith(RUN) && !isLost()) {
+        revision = 0;
+        renew();
+        return;
+      }
       // The request may have been repeated after it succeeded.
       revision =
-          bus.find(bus.alive(), key)
+          found
               .filter(entry -> Arrays.equals(entry.getValue(), sign))
               .orElseThrow(() -> e)
               .getRevision();
