@@ -30,9 +30,9 @@ make_host() {
 }
 
 # Not with cp: that of uutils changes the mode of what a link leads to, and a host's links lead to files of this machine.
-copy_contents() { # FROM TO
+copy_contents() { # FROM TO [OPTION...]
   local options=(--numeric-owner --xattrs '--xattrs-include=*')
-  tar -C "$1" "${options[@]}" --sparse --warning=no-file-ignored -cf - . | tar -C "$2" "${options[@]}" -xpf -
+  tar -C "$1" "${options[@]}" --sparse --warning=no-file-ignored "${@:3}" -cf - . | tar -C "$2" "${options[@]}" -xpf -
 }
 
 # A small disk, which a test can fill without harm to this machine. It outlasts a power-off of the host.

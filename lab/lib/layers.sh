@@ -23,7 +23,7 @@ replace_hosts_with() { # LAYER HOST...
     mkdir -p "$dir"/{upper,work,root,docker}
     echo "${base_dir##*/}" >"$dir/base"
     ln -s "$1/$host/upper" "$dir/state"
-    copy_contents "$1/$host/docker" "$dir/docker"
+    "${store_copier:-copy_contents}" "$1/$host/docker" "$dir/docker"
     link_packages "$cache_dir/apt" "$dir/apt"
   done
 }
