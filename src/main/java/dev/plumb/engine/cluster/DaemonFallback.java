@@ -16,6 +16,7 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.UnknownCause;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.module.internal.RunsDaemon.Daemon;
@@ -358,6 +359,7 @@ final class DaemonFallback<S extends Record, T> {
                         .toList())
                 .map(new UnknownCause(context, member.host())::ofInput)
                 .orElse(outcome);
+    pending.addHousekeeping(Housekeeping.in(predicted.changes()));
     if (predicted.status() == Status.CHANGED || predicted.status() == Status.UNKNOWN) {
       Resource service = Resource.of(Resource.RUNNING_SERVICE, daemon.unit());
       observed.add(service, member.call());

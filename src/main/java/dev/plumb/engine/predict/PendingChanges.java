@@ -111,7 +111,11 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   /** Adds the housekeeping of a plan, whether or not the check reports it. */
   public synchronized void addHousekeeping(Plan<?> plan, Footprint footprint) {
     hasUpdatingTask = mayUpdateLists(footprint);
-    for (Housekeeping work : Housekeeping.in(plan)) {
+    addHousekeeping(Housekeeping.in(plan));
+  }
+
+  public synchronized void addHousekeeping(Set<Housekeeping> all) {
+    for (Housekeeping work : all) {
       done.add(work);
       sinceHousekeeping.remove(work);
     }

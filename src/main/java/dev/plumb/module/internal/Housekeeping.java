@@ -88,7 +88,7 @@ public enum Housekeeping {
     };
   }
 
-  private static Set<Housekeeping> in(List<Change> changes) {
+  public static Set<Housekeeping> in(List<Change> changes) {
     Set<Housekeeping> work = EnumSet.noneOf(Housekeeping.class);
     for (Change change : changes) {
       if (change.property().equals(DAEMON_RELOAD.property)) {
