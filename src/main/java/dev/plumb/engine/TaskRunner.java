@@ -155,7 +155,7 @@ public final class TaskRunner {
   private List<HostTask> runOnce(TaskInstance instance, List<HostRun> on) {
     List<HostRun> inside = insideIncludes(instance, on);
     HostRun first = (inside.isEmpty() ? on : inside).getFirst();
-    List<HostTask> tasks = runEach(instance, List.of(first));
+    List<HostTask> tasks = runEach(instance, withSubstitute(instance, first, inside));
     tasks.forEach(task -> task.outcomes().shareFailure(inside));
     if (first.isFailed() && tasks.getFirst().outcomes().hasFailure()) {
       inside.forEach(host -> host.tests().failWith(first));
@@ -165,6 +165,21 @@ public final class TaskRunner {
     List<HostVars> all = (inside.isEmpty() ? on : hosts).stream().map(HostRun::vars).toList();
     tasks.getFirst().outcomes().sharedVariables().forEach(name -> first.vars().copy(name, all));
     return tasks;
+  }
+
+  /** In a check, adds the host that runs a task if the apply does not reach it on the first one. */
+  private static List<HostRun> withSubstitute(
+      TaskInstance instance, HostRun first, List<HostRun> all) {
+    Optional<HostRun> substitute =
+        all.stream()
+            .filter(host -> host.unknowns().whyUncertain(instance).isEmpty())
+            .findFirst()
+            .filter(host -> !host.equals(first));
+    if (substitute.isEmpty()) {
+      return List.of(first);
+    }
+    substitute.get().unknowns().include(List.of(instance), Optional.of("another host may run it"));
+    return List.of(first, substitute.get());
   }
 
   private List<HostRun> insideIncludes(TaskInstance instance, List<HostRun> on) {
