@@ -56,6 +56,10 @@ record LinkPersistence(
         : Probe.constant(Optional.empty());
   }
 
+  boolean givesToNetworkd(String address) {
+    return files.values().stream().flatMap(String::lines).anyMatch(("Address=" + address)::equals);
+  }
+
   static Reading<LinkPersistence> parse(Exec.Exited ended) {
     String[] parts = ended.out().split("(?m)^=");
     List<String> head = parts[0].lines().toList();

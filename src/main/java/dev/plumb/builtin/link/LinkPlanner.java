@@ -15,12 +15,18 @@ final class LinkPlanner {
   record LinkChange(String property, Object before, Object after, List<IpCommand> commands) {}
 
   private final NetworkLinkSpec spec;
+  private final Optional<LinkPersistence> persistence;
   private final List<LinkChange> changes = new ArrayList<>();
   private final List<IpCommand> rollback = new ArrayList<>();
   private NamespaceState.Present links;
   private NamespaceState.Present peerLinks;
 
-  LinkPlanner(NetworkLinkSpec spec, NamespaceState.Present here, NamespaceState.Present there) {
+  LinkPlanner(
+      NetworkLinkSpec spec,
+      NamespaceState.Present here,
+      NamespaceState.Present there,
+      Optional<LinkPersistence> persistence) {
+    this.persistence = persistence;
     this.spec = spec;
     this.links = here;
     this.peerLinks = there;
@@ -193,7 +199,7 @@ final class LinkPlanner {
     List<String> surplus = minus(link.addresses(), wanted.addresses());
     if (!missing.isEmpty() || !surplus.isEmpty()) {
       List<IpCommand> commands = new ArrayList<>();
-      missing.forEach(a -> commands.add(IpCommand.address(namespace, "add", a, name)));
+      missing.forEach(a -> commands.add(IpCommand.address(namespace, addingVerb(a), a, name)));
       surplus.forEach(a -> commands.add(IpCommand.address(namespace, "del", a, name)));
       surplus.forEach(a -> rollback.add(IpCommand.address(namespace, "add", a, name)));
       changes.add(
@@ -207,6 +213,13 @@ final class LinkPlanner {
       rollback.add(IpCommand.in(namespace, set + before));
     }
     return wanted;
+  }
+
+  /** systemd-networkd configures a link as soon as it appears, and can be first. */
+  private String addingVerb(String address) {
+    return persistence.filter(found -> found.givesToNetworkd(address)).isPresent()
+        ? "replace"
+        : "add";
   }
 
   private void attach(Optional<LinkName> namespace, NetworkLink link, Optional<String> master) {

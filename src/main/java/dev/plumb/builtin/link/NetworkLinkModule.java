@@ -94,7 +94,9 @@ public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, Obse
     if (!absent && found.peerLinks() instanceof NamespaceState.NoNamespace) {
       return Plan.blocked(noNamespace(spec.effectivePeerNamespace()));
     }
-    LinkPlanner planner = new LinkPlanner(spec, present(found.links()), present(found.peerLinks()));
+    LinkPlanner planner =
+        new LinkPlanner(
+            spec, present(found.links()), present(found.peerLinks()), found.persistence());
     Optional<Diagnostic> blocked = planner.plan();
     return blocked.isPresent()
         ? Plan.blocked(blocked.get())
