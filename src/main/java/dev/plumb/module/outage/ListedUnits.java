@@ -175,13 +175,23 @@ final class ListedUnits {
           List.of());
     }
 
+    /**
+     * Returns whether it is a job that runs again with another unit. With these types, only {@code
+     * RemainAfterExit} and a clean end lead to that state.
+     */
+    private boolean isFinishedHook() {
+      return get("Type").matches("simple|exec")
+          && get("SubState").equals("exited")
+          && !get("PartOf").isEmpty();
+    }
+
     private Set<Trait> traits(Set<Trait> more) {
       Set<Trait> traits = EnumSet.noneOf(Trait.class);
       traits.addAll(more);
       boolean isOnBus = !get("BusName").isEmpty() && !isEnabled();
       Map.of(
               Trait.ONE_SHOT,
-              get("Type").equals("oneshot"),
+              get("Type").equals("oneshot") || isFinishedHook(),
               Trait.ON_DEMAND,
               isOnBus || !get("TriggeredBy").isEmpty(),
               Trait.ENABLED,

@@ -95,6 +95,10 @@ class ServiceComparisonTest {
           running Type=oneshot | failed Type=oneshot | 110 | true | fine
           exited Type=oneshot | failed Type=oneshot | 110 | true | has failed (exit status 1)
           running Type=forking | exited Type=forking | 110 | service app restart | has no process left
+          running Type=exec | exited Type=exec | 110 | service app restart | has no process left
+          running Type=forking | exited Type=forking PartOf=db.service | 110 | service db restart | has no process left
+          running Type=exec | exited Type=exec PartOf=db.service | 110 | service db restart | fine
+          exited Type=exec PartOf=db.service | failed Type=exec PartOf=db.service | 110 | service db restart | has failed (exit status 1)
           running | dead | 110 | ./drain.sh | fine
           running | dead ExecMainCode=2 ExecMainStatus=1 | 110 | kill -HUP 17 | has ended (signal 1)
           running | dead since=105 | 110 | systemctl restart app | has ended right after its start
