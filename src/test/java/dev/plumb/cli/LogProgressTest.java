@@ -31,6 +31,16 @@ class LogProgressTest {
   }
 
   @Test
+  void namesATaskThatChangesItsHost() throws IOException {
+    assertThat(
+            run("apply", "{name: build the image, command: sleep 2.5}", "1", false, "--no-color"))
+        .isZero();
+
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .containsPattern("(?m)^Still working after \\d+ s: build the image, at .*site.yml:4:7\\.$");
+  }
+
+  @Test
   void leavesAnotherFormatAlone() throws IOException {
     assertThat(check("1", false, "--format=json")).isZero();
 
@@ -60,6 +70,12 @@ class LogProgressTest {
   }
 
   private int check(String interval, boolean isTerminal, String option) throws IOException {
+    return run(
+        "check", "{command: {cmd: 'true', unless: sleep 1.5}}", interval, isTerminal, option);
+  }
+
+  private int run(String command, String task, String interval, boolean isTerminal, String option)
+      throws IOException {
     Path site =
         Files.writeString(
             folder.resolve("site.yml"),
@@ -67,10 +83,9 @@ class LogProgressTest {
             - hosts: localhost
               gather_facts: false
               tasks:
-                - command: sleep 1.5
-                  changed_when: false
-                  check_mode: false
-            """);
+                - %s
+            """
+                .formatted(task));
     return new Cli(
             TestEnvironments.of(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
@@ -79,6 +94,6 @@ class LogProgressTest {
                 Map.of("PLUMB_PROGRESS", interval),
                 folder,
                 Optional.empty()))
-        .run("check", site.toString(), "--no-lookahead", "--lock-timeout", "60", option);
+        .run(command, site.toString(), "--no-lookahead", "--lock-timeout", "60", option);
   }
 }

@@ -8,8 +8,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Prints a line at an interval while a command runs, for a log, which has no live area. The line
- * has the place of a task instead of its name, because scripts search logs for names.
+ * Prints a line at an interval while a command runs, for a log, which has no live area. A task that
+ * only probes has a number in place of its name, because scripts take a name in the log for drift.
  */
 public final class LogProgress implements EventSink, AutoCloseable {
 
@@ -21,6 +21,7 @@ public final class LogProgress implements EventSink, AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private int taskCount;
   private String last = "";
+  private String named = "";
 
   private LogProgress(PrintStream out) {
     this.out = out;
@@ -55,9 +56,14 @@ public final class LogProgress implements EventSink, AutoCloseable {
   public synchronized void accept(Event event) {
     if (event instanceof Event.TaskStarted task) {
       taskCount++;
-      last = ": task " + taskCount + (task.place().known() ? ", at " + task.place() : "");
+      String place = task.place().known() ? ", at " + task.place() : "";
+      last = ": task " + taskCount + place;
+      named = ": " + task.task().strip().replaceAll("[\\s\\p{Cc}]+", " ") + place;
+    } else if (event instanceof Event.HostBusy) {
+      last = named;
     } else if (event instanceof Event.RunEnded) {
       last = "";
+      named = "";
     }
   }
 
