@@ -39,6 +39,9 @@ public final class Lint {
   private static final Set<String> SWITCHES =
       Set.of("yes", "no", "true", "false", "always", "on_create");
 
+  private static final Set<String> READ_BY_PLUMB =
+      Set.of("plumb_exclusive", "plumb_isolate_failures");
+
   private static final Pattern TYPOGRAPHIC =
       Pattern.compile("[\u201C\u201D\u201E].*[\u201C\u201D]|[\u2018\u2019\u201A].*[\u2018\u2019]");
 
@@ -225,7 +228,7 @@ public final class Lint {
 
   private void unused(Value.Entries vars, VariableUsage usage) {
     for (String name : vars.map().keySet()) {
-      if (!usage.uses(name) && !name.startsWith("ansible_") && !name.equals("plumb_exclusive")) {
+      if (!usage.uses(name) && !name.startsWith("ansible_") && !READ_BY_PLUMB.contains(name)) {
         warn(
             LintRule.UNUSED,
             vars.keyPlace(name),
