@@ -91,7 +91,11 @@ class MesosLabTest {
 
   /** Found by a check with its host and property, repaired by an apply. */
   private static void isFoundAndRepaired(String host, String property) {
-    assertThat(mesos("check", "").endedWith(2).out())
+    isRepaired(mesos("check", ""), host, property);
+  }
+
+  private static void isRepaired(Ran check, String host, String property) {
+    assertThat(check.endedWith(2).out())
         .containsPattern(
             "(?m)^would change .*\\b" + host + "\\b.*\\n(    .*\\n)*?    " + property + ": ");
     mesos("apply", "").endedWith(0);
@@ -142,8 +146,15 @@ class MesosLabTest {
   @Order(2)
   void findsAndRepairsAContainerThatWasKilled() {
     String before = output("node0", "docker ps -q --filter ancestor=test/web");
-    output("node0", "docker kill " + before);
-    isFoundAndRepaired("node0", "services");
+    // Without its network, the scheduler cannot be faster than the check.
+    output(
+        "node0",
+        "docker network disconnect testnet %1$s && docker network rm testnet && docker kill %1$s"
+            .formatted(before));
+    Ran check = mesos("check", "");
+    output("node0", "docker network create --subnet 198.51.100.0/24 testnet");
+
+    isRepaired(check, "node0", "services");
     assertThat(output("node0", "docker ps -q --filter ancestor=test/web")).isNotEqualTo(before);
   }
 

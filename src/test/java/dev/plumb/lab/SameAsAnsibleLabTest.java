@@ -124,7 +124,8 @@ class SameAsAnsibleLabTest {
     ProcessBuilder process =
         new ProcessBuilder(
                 "ansible-playbook", "-i", LabHosts.inventory().toString(), playbook.toString())
-            .redirectOutput(out.toFile());
+            .redirectOutput(out.toFile())
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
     process
         .environment()
         .putAll(
