@@ -7,6 +7,6 @@
     - import_role: {name: notebook, tasks_from: memory}
       when: "!notebook_host_memory??"
     - import_role: {name: notebook, tasks_from: find}
-      when: ansible_check_mode && !notebook_runs_here??
+      when: "!notebook_runs_here??"
     - import_role: {name: notebook}
       when: "!notebook_prepared?? && bool(notebook_keep_files)"

@@ -7,6 +7,7 @@
 # - the notebook's files, unless you pass -e teardown_notebooks=true;
 # - packages that other programs may use: curl, gpg, iptables, libsasl2-modules, logrotate, openssh-client, openssl, python3, rsync and
 #   socat. With -e teardown_autoremove=false, automatically installed packages stay too;
+# - your packet filters and links;
 # - the backups in /var/backups, their password in /etc/plumb-backup, and the time of the last one in /var/lib/plumb-cluster;
 # - the journal, and plumb's record in /var/lib/plumb. With keep_undo, that has copies of removed files, secrets included.
 
@@ -126,6 +127,7 @@
   gather_facts: false
   tasks:
     - import_role: {name: cluster_secrets, tasks_from: absent}
+    - import_role: {name: cluster, tasks_from: login_commands_absent}
     - name: remove the former files of the daemons
       file:
         path: /var/lib/plumb/daemons/${item[0]}.service${item[1]}

@@ -18,9 +18,9 @@
     - import_role: {name: calico, tasks_from: felix}
       when: stack == "mesos" && network_provider == "calico" && group_names?seq_contains("docker")
     - import_role: {name: notebook, tasks_from: announce}
-    - import_role: {name: notebook, tasks_from: addresses}
     - import_role: {name: backup, tasks_from: first}
       when: backup_schedule?has_content && group_names?seq_contains("docker")
+    - import_role: {name: notebook, tasks_from: addresses}
 
 # Last, because it must not prevent the repair of anything else.
 - name: verify the members of etcd

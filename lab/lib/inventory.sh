@@ -74,6 +74,11 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     container_images_identical: true
     etcd_refuse_other_members: true
     swarm_availability: active
+    network_provider_exclusive: true
+    calico_mesh: true
+    firewall_in_up: true
+    firewall_ipv6: true
+    links_in_up: true
     # For the command that a run prints at its end.
     notebook_run_command: $lab_command ssh ${hosts[0]}
     # Known, so that tests can use the API of the proxy.

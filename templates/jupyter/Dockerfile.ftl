@@ -1,6 +1,10 @@
 <#assign token = bool(jupyter_authentication) pip = jupyter_from == "pip">
 <#-- Jupyter Notebook 7 deletes a directory with files only if it may; Debian 12's version 6 never does without a trash. -->
 <#assign options = bool(jupyter_trash)?then([], ["--FileContentsManager.delete_to_trash=False"] + pip?then(["--FileContentsManager.always_delete_dir=True"], []))>
+<#if cluster_notebook_path?has_content>
+<#if !cluster_notebook_path?matches("(/[A-Za-z0-9._~-]+)+")><#stop "jupyter_base_url must be a path such as /notebook, but is " + jupyter_base_url></#if>
+<#assign options = options + ["--NotebookApp.base_url=" + cluster_notebook_path]>
+</#if>
 <#function words packages>
 <#return packages?map(name -> quote(name))?join(" ")>
 </#function>

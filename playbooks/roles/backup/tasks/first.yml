@@ -4,6 +4,7 @@
     unit_file: ${backup_unit_file}
     password_file: ${backup_schedule_password_path}
     host: ${inventory_hostname}
+    moved_away: ${backup_moved_away}
   timeout: 86400
   when: bool(backup_is_scheduled)
 

@@ -7,6 +7,8 @@ calico_node_archive: ''
 # The node's name, and the address at which other nodes reach it.
 calico_name: ${inventory_hostname}
 calico_address: ${cluster_own_address}
+# More options of `calicoctl node run`, as arguments of the module calico_node: {as: "64513", log_dir: /srv/log/calico}.
+calico_node_options: {}
 
 # Calico's datastore. Each host uses its own etcd member; with etcd_tls, the certificates that the role etcd puts on the host.
 # A host without a member uses all members.

@@ -1,3 +1,9 @@
+# In place of:
+#     wget -O /usr/local/bin/calicoctl URL
+#     calicoctl node run --ip ADDRESS --name NAME
+#     calicoctl create -f POOL
+#     docker network create --driver calico --ipam-driver calico-ipam --subnet RANGE calico
+
 - name: check the settings
   assert:
     that:
@@ -52,6 +58,13 @@
     calicoctl: ${calicoctl}
   environment: ${calico_environment}
 
+- name: set the BGP mesh
+  calico_mesh:
+    state: ${(calico_mesh??)?then(bool(calico_mesh)?then("on", "off"), "warn")}
+    calicoctl: ${calicoctl}
+  environment: ${calico_environment}
+  run_once: true
+
 - name: run the Calico node
   calico_node:
     name: ${calico_name}
@@ -59,6 +72,13 @@
     ip: ${(calico_ipip == "cross-subnet")?then("autodetect", calico_address)}
     ip_autodetection_method: ${calico_detection}
     node_image: ${calico_node_image}
+    as: ${calico_node_options["as"]!omit}
+    ip6: ${calico_node_options.ip6!omit}
+    ip6_autodetection_method: ${calico_node_options.ip6_autodetection_method!omit}
+    backend: ${calico_node_options.backend!omit}
+    log_dir: ${calico_node_options.log_dir!omit}
+    docker_networking_ifprefix: ${calico_node_options.docker_networking_ifprefix!omit}
+    use_docker_networking_container_labels: ${calico_node_options.use_docker_networking_container_labels!omit}
     etcd_endpoints: ${calico_etcd_endpoints}
     etcd_ca_cert_file: ${calico_certificates.ETCD_CA_CERT_FILE!omit}
     etcd_cert_file: ${calico_certificates.ETCD_CERT_FILE!omit}

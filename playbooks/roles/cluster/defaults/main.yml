@@ -37,6 +37,8 @@ cluster_accepted_drop_ins: []
 cluster_refuse_drop_ins: false
 # Whether an apply disables flags that somebody has given a daemon of the cluster in another file, and restarts it. Otherwise each run warns.
 cluster_repair_flags: false
+# Services whose containers are paused on purpose.
+cluster_paused_services: []
 # Whether etcd, ZooKeeper and the Mesos masters may have an even number of members, which tolerates no more failures than one fewer.
 cluster_allow_even: false
 
@@ -63,6 +65,8 @@ backup_schedule: ''
 backup_generations: 7
 # `plumb status` reports a last backup that is older. With 0, the limit follows from the schedule, and there is none without one.
 backup_max_age_hours: 0
+# Whether a job of yours moves them off the hosts, so that a missing file is no problem.
+backup_moved_away: false
 
 # ---- ports
 
@@ -107,6 +111,8 @@ jupyter_trash: true
 # In the stack mesos, the address of its container, which must be in container_cidr.
 jupyter_address: 192.0.2.100
 jupyter_port: 8888
+# The path of its pages, such as /notebook.
+jupyter_base_url: /
 # The agents that may run it. Default: all but the first; all in a new project.
 jupyter_hosts: ${(groups.mesos_agent![])?filter(host -> host != groups.mesos_agent?sort?first)}
 # The address on which it listens in its container.

@@ -6,18 +6,16 @@ argument_specs:
     options:
       # ---- The stack and its protections
       stack: {type: str, choices: [mesos, swarm], description: "The stack. Another one needs a teardown first."}
-      stack_wanted: {type: str, choices: [mesos, swarm], description: "The stack that the hosts are about to get."}
       cluster_address: {type: str, description: "The address at which the other hosts reach this one, if that is not ansible_host."}
       cluster_allow_public: {type: bool, description: "Whether the hosts may reach each other on public addresses. If it is not set, they cause a warning."}
       cluster_allow_even: {type: bool, description: "Whether etcd, ZooKeeper and the Mesos masters may have an even number of members."}
       cluster_firewall: {type: bool, description: "Whether only the cluster's hosts reach its internal ports."}
       cluster_trusted: {type: list, elements: str, description: "Further addresses or networks that reach the closed ports and the containers."}
-      cluster_tcp_ports: {type: list, description: "The closed TCP ports."}
-      cluster_udp_ports: {type: list, description: "The closed UDP ports."}
-      cluster_random_ports: {type: list, description: "The closed ranges of ports that programs choose at random."}
       cluster_accepted_drop_ins: {type: [list, str], description: "The paths of drop-ins that may override settings of the cluster's units."}
       cluster_refuse_drop_ins: {type: bool, description: "Whether another such drop-in fails an apply on its host. Otherwise each run warns of it."}
       cluster_repair_flags: {type: bool, description: "Whether an apply disables flags that a daemon has from another file, and restarts it. Otherwise each run warns of them."}
+      cluster_paused_services: {type: list, elements: str, description: "Services whose containers may be paused. An apply resumes any other, and always the notebook."}
+      cluster_login_commands: {type: bool, description: "Whether etcdctl and calicoctl find the cluster's etcd in root's login shell."}
       plumb_isolate_failures: {type: bool, description: "Whether the other hosts continue when a task that plans for all fails on one."}
 
       # ---- The notebook
@@ -36,8 +34,8 @@ argument_specs:
       jupyter_trash: {type: bool, description: "Whether the notebook's file browser moves deleted files to a trash."}
       jupyter_address: {type: str, description: "In the stack mesos, the address of the notebook's container, within container_cidr."}
       jupyter_port: {type: int, description: "The notebook's port in its container."}
+      jupyter_base_url: {type: str, description: "The path of the notebook's pages. A change replaces its container."}
       jupyter_hosts: {type: list, elements: str, description: "The agents that may run the notebook."}
-      notebook_listen_address: {type: str, description: "The address on which Jupyter listens in its container."}
       notebook_keep_files: {type: bool, description: "Whether Jupyter's home directory is kept on all docker hosts."}
       notebook_dir: {type: str, description: "The directory of Jupyter's files on each host. After a change, an apply moves them."}
       notebook_uid: {type: int, description: "The id of the owner and group of Jupyter's files."}
@@ -72,6 +70,7 @@ argument_specs:
       backup_schedule: {type: str, description: "When each host makes a backup, as a calendar event of systemd; never if it is empty."}
       backup_generations: {type: int, description: "How many scheduled backups each host keeps."}
       backup_max_age_hours: {type: int, description: "The age from which plumb status reports the last backup; with 0 it follows from the schedule."}
+      backup_moved_away: {type: bool, description: "Whether you move the scheduled backups off the hosts, so that a missing file is no problem."}
       backup_schedule_password: {type: str, description: "The password of the scheduled backups; generated if it is empty. Keep it in a vault."}
       backup_dir: {type: str, description: "Where a host packs, keeps and unpacks backups."}
       backup_file: {type: str, description: "For backup.yml and restore.yml, the absolute path of the backup on the control machine."}
@@ -106,22 +105,13 @@ argument_specs:
       docker_packages: {type: list, elements: str, description: "The packages of docker."}
       docker_address: {type: str, description: "The address at which the other hosts reach this dockerd."}
       docker_cluster_store: {type: str, description: "The URL of the cluster store."}
-      docker_cluster_store_tls:
-        type: dict
-        description: "The keys of daemon.json for etcd_tls."
-        default_keys: [cluster-store-opts]
-        add_to: docker_settings
       docker_cluster_advertise: {type: str, description: "The address and port that the host registers in the store."}
-      docker_daemon:
-        type: dict
-        description: "In the stack mesos, all keys of daemon.json."
-        default_keys: [cluster-store, cluster-advertise]
-        add_to: docker_settings
       docker_daemon_file: {type: str, description: "The path of daemon.json."}
       docker_leave_swarm: {type: bool, description: "In the stack mesos, whether a host leaves its swarm. Otherwise it is refused."}
 
       # ---- The container network
       network_provider: {type: str, choices: [calico, weave], description: "In the stack mesos, the network between the containers."}
+      network_provider_exclusive: {type: bool, description: "Whether a run is refused while the other provider runs on a host. If it is not set, that causes a warning."}
       container_cidr: {type: str, description: "The addresses of containers."}
       container_network: {type: str, description: "In the stack mesos, the docker network that spans all hosts."}
 
@@ -151,9 +141,19 @@ argument_specs:
       calico_name: {type: str, description: "The node's name."}
       calico_address: {type: str, description: "The address at which other nodes reach it."}
       calico_detection: {type: str, description: "With cross-subnet, how a node detects its address and subnet."}
+      calico_node_options:
+        type: dict
+        description: "More options of calicoctl node run. A change replaces the node's container."
+        options:
+          as: {type: [str, int], description: "The node's AS number."}
+          ip6: {type: str, description: "Its IPv6 address, or autodetect."}
+          ip6_autodetection_method: {type: str, description: "How it detects that address."}
+          backend: {type: str, choices: [bird, gobgp, none], description: "The BGP daemon."}
+          log_dir: {type: str, description: "The directory of its logs."}
+          docker_networking_ifprefix: {type: str, description: "The prefix of interface names in containers."}
+          use_docker_networking_container_labels: {type: bool, description: "Whether the labels of containers select policies."}
+      calico_mesh: {type: bool, description: "Whether each node has a BGP session with each other. If it is not set, a mesh that is off causes a warning."}
       calico_etcd_endpoints: {type: [list, str], description: "The URLs of Calico's datastore."}
-      calico_others: {type: list, elements: str, description: "The names of the other nodes."}
-      calico_other_addresses: {type: list, elements: str, description: "Their addresses."}
       calico_fixed_addresses: {type: list, elements: str, description: "Addresses that containers request, which an apply releases after the loss of a host."}
       calico_alive_ports: {type: list, elements: int, description: "A host that answers on none of these ports is lost."}
       calico_patience: {type: duration, description: "How long to wait for a healthy node."}
@@ -168,9 +168,6 @@ argument_specs:
       weave_topology: {type: [str, dict], choices: [mesh, star, line], description: "The peers of each router, or a list of addresses by host."}
       weave_password: {type: str, description: "The password that routers need; it also encrypts packets. Keep it in a vault."}
       weave_trusted_subnets: {type: [list, str], description: "Networks in which packets are not encrypted."}
-      weave_hosts: {type: list, elements: str, description: "The hosts with a router."}
-      weave_neighbours: {type: list, elements: str, description: "The hosts to which this router connects."}
-      weave_peers: {type: [list, str], description: "Their addresses."}
       weave_fixed_addresses: {type: list, elements: str, description: "Addresses that containers request, which an apply frees after the loss of a host."}
       weave_alive_ports: {type: list, elements: int, description: "A host that answers on none of these ports is lost."}
       weave_patience: {type: duration, description: "How long to wait until the routers agree on addresses."}
@@ -209,8 +206,6 @@ argument_specs:
         default_keys: [autopurge.purgeInterval]
         add_to: zookeeper_settings
       zookeeper_id: {type: int, description: "A server's id (default: its position among the sorted names)."}
-      zookeeper_own_id: {type: int, description: "The id that this server gets."}
-      zookeeper_servers: {type: [list, str], description: "All servers, each as ID=ADDRESS."}
       zookeeper_client_port: {type: int, description: "The port for clients."}
       zookeeper_peer_port: {type: int, description: "The port between servers."}
       zookeeper_election_port: {type: int, description: "The port for elections."}
@@ -240,15 +235,8 @@ argument_specs:
           components: {type: [list, str], description: "Its components."}
           signed_by: {type: str, required: true, description: "The URL or text of its key."}
       mesos_package_version: {type: str, description: "The version from that repository; the latest if it is empty."}
-      mesos_from_package: {type: bool, description: "Whether Mesos comes from one of these sources."}
       mesos_prefix: {type: str, description: "Where an archive of Mesos is unpacked."}
-      mesos_masters: {type: [list, str], description: "The addresses of all masters."}
       mesos_master_flags: {type: dict, description: "More flags of the masters, by name."}
-      mesos_master_authentication_flags:
-        type: dict
-        description: "Their flags for mesos_authentication."
-        default_keys: [credentials, authenticate_agents, authenticate_frameworks, authenticate_http_frameworks, http_framework_authenticators, authenticate_http_readonly, authenticate_http_readwrite]
-        add_to: mesos_master_flags
       mesos_master_address: {type: str, description: "The master's address."}
       mesos_master_hostname: {type: str, description: "The host name that others see."}
       mesos_master_port: {type: int, description: "Its port."}
@@ -267,16 +255,6 @@ argument_specs:
         type: dict
         description: "The flags to which those are added."
         default_keys: [executor_registration_timeout]
-        add_to: mesos_agent_flags
-      mesos_agent_package_flags:
-        type: dict
-        description: "The flags that ClusterD's agent needs."
-        default_keys: [systemd_enable_support, network_cni_config_dir, network_cni_plugins_dir]
-        add_to: mesos_agent_flags
-      mesos_agent_authentication_flags:
-        type: dict
-        description: "The agents' flags for mesos_authentication."
-        default_keys: [credential, http_credentials, authenticate_http_readonly, authenticate_http_readwrite, executor_environment_variables]
         add_to: mesos_agent_flags
       mesos_agent_attributes: {type: dict, description: "Attributes that frameworks see. A change needs a new agent id."}
       mesos_agent_resources: {type: str, description: "The resources that an agent offers; detected if it is empty."}
@@ -329,7 +307,6 @@ argument_specs:
       mesos_framework_name: {type: str, description: "The framework's name."}
       mesos_framework_user: {type: str, description: "Its user."}
       mesos_framework_failover_timeout: {type: float, description: "The seconds that masters wait for a disconnected scheduler before they kill its tasks."}
-      mesos_framework_masters: {type: list, elements: str, description: "The masters, each as ADDRESS:PORT."}
       mesos_scheduler_packages: {type: [list, str], description: "The packages that the scheduler needs."}
       mesos_scheduler_program: {type: str, description: "The path of its program."}
       mesos_scheduler_config: {type: str, description: "The path of its list of services."}
@@ -347,10 +324,6 @@ argument_specs:
       swarm_subnet: {type: str, description: "Its addresses."}
       swarm_address_pool: {type: str, description: "The range from which a new swarm takes its ingress network; docker's 10.0.0.0/8 if it is empty."}
       swarm_jupyter_hosts: {type: list, elements: str, description: "The hosts that may run the notebook; all if it is empty."}
-      swarm_jupyter_limits:
-        type: dict
-        description: "The notebook's limits, as for the module docker_swarm_service. They replace jupyter_memory and jupyter_cpus."
-        default_keys: [memory]
       swarm_timeout: {type: duration, description: "How long an apply waits for the notebook's container."}
       swarm_relay_port: {type: int, description: "The port on 127.0.0.1 that leads the proxy to the notebook."}
       swarm_relay_image: {type: str, description: "The name of the relay's image."}
@@ -365,7 +338,8 @@ argument_specs:
       teardown_notebooks: {type: bool, description: "Whether it deletes the notebook's files."}
 
       # ---- Packet filters
-      firewall_refuse: {type: list, elements: str, description: "Addresses or networks whose packets firewall.yml rejects."}
+      firewall_in_up: {type: bool, description: "Whether plumb up applies and checks these filters. If it is not set, declared filters cause a warning."}
+      firewall_refuse: {type: list, elements: str, description: "Addresses or networks whose packets are rejected."}
       firewall_drop_macs: {type: list, elements: str, description: "MAC addresses whose packets are dropped."}
       firewall_no_ping: {type: list, elements: str, description: "Addresses or networks whose pings are dropped."}
       firewall_http_only: {type: bool, description: "Whether to drop all packets but those of HTTP and SSH."}
@@ -373,11 +347,14 @@ argument_specs:
       firewall_http_ports: {type: [list, str], description: "The ports of HTTP."}
       firewall_ssh_port: {type: str, description: "The port of SSH."}
       firewall_managed_from: {type: list, elements: str, description: "The addresses or networks that reach it."}
-      firewall_rules: {type: list, elements: dict, description: "More rules, with the arguments of the module iptables."}
+      firewall_rules: {type: list, elements: dict, description: "More rules for IPv4, with the arguments of the module iptables."}
+      firewall_ipv6: {type: bool, description: "Whether the filters hold for IPv6 too. If it is not set, firewall_http_only warns of the open ports."}
+      firewall_ipv6_rules: {type: list, elements: dict, description: "With firewall_ipv6, more rules for IPv6."}
       firewall_persist: {type: bool, description: "Whether the rules are restored at boot."}
 
       # ---- Links
-      links_bridge: {type: str, description: "The name of the bridge that links.yml creates; none if it is empty."}
+      links_in_up: {type: bool, description: "Whether plumb up applies and checks these links. If it is not set, declared links cause a warning."}
+      links_bridge: {type: str, description: "The name of a bridge; none if it is empty."}
       links_bridge_addresses: {type: [list, str], description: "Its addresses."}
       links_bridge_ports: {type: list, elements: str, description: "The host's links that become its ports."}
       links_bridge_stp: {type: bool, description: "Whether it uses the spanning tree protocol."}
@@ -411,11 +388,57 @@ argument_specs:
       preflight_sysctl: {type: dict, description: "The accepted values of kernel parameters, by name."}
       preflight_space: {type: dict, description: "The free megabytes that a host needs, by directory."}
       preflight_packages: {type: dict, description: "The first version that is too new, by package."}
+      preflight_debian_url: {type: str, description: "The URL that tests the access to Debian's packages for the images."}
+
+      # ---- Computed from the settings above, and so not in the reference
+      stack_wanted: {type: str, choices: [mesos, swarm], description: "The stack that the hosts are about to get."}
+      cluster_tcp_ports: {type: list, description: "The closed TCP ports."}
+      cluster_udp_ports: {type: list, description: "The closed UDP ports."}
+      cluster_random_ports: {type: list, description: "The closed ranges of ports that programs choose at random."}
+      notebook_listen_address: {type: str, description: "The address on which Jupyter listens in its container."}
+      docker_cluster_store_tls:
+        type: dict
+        description: "The keys of daemon.json for etcd_tls."
+        default_keys: [cluster-store-opts]
+        add_to: docker_settings
+      docker_daemon:
+        type: dict
+        description: "In the stack mesos, all keys of daemon.json."
+        default_keys: [cluster-store, cluster-advertise]
+        add_to: docker_settings
+      calico_others: {type: list, elements: str, description: "The names of the other nodes."}
+      calico_other_addresses: {type: list, elements: str, description: "Their addresses."}
+      weave_hosts: {type: list, elements: str, description: "The hosts with a router."}
+      weave_neighbours: {type: list, elements: str, description: "The hosts to which this router connects."}
+      weave_peers: {type: [list, str], description: "Their addresses."}
+      zookeeper_own_id: {type: int, description: "The id that this server gets."}
+      zookeeper_servers: {type: [list, str], description: "All servers, each as ID=ADDRESS."}
+      mesos_from_package: {type: bool, description: "Whether Mesos comes from one of these sources."}
+      mesos_masters: {type: [list, str], description: "The addresses of all masters."}
+      mesos_master_authentication_flags:
+        type: dict
+        description: "Their flags for mesos_authentication."
+        default_keys: [credentials, authenticate_agents, authenticate_frameworks, authenticate_http_frameworks, http_framework_authenticators, authenticate_http_readonly, authenticate_http_readwrite]
+        add_to: mesos_master_flags
+      mesos_agent_package_flags:
+        type: dict
+        description: "The flags that ClusterD's agent needs."
+        default_keys: [systemd_enable_support, network_cni_config_dir, network_cni_plugins_dir]
+        add_to: mesos_agent_flags
+      mesos_agent_authentication_flags:
+        type: dict
+        description: "The agents' flags for mesos_authentication."
+        default_keys: [credential, http_credentials, authenticate_http_readonly, authenticate_http_readwrite, executor_environment_variables]
+        add_to: mesos_agent_flags
+      mesos_framework_masters: {type: list, elements: str, description: "The masters, each as ADDRESS:PORT."}
+      swarm_jupyter_limits:
+        type: dict
+        description: "The notebook's limits, as for the module docker_swarm_service. They replace jupyter_memory and jupyter_cpus."
+        default_keys: [memory]
       preflight_ports: {type: dict, description: "The unit that may use a port, by port."}
       preflight_downloads: {type: [list, dict], description: "The downloads that are tried."}
       preflight_npm_url: {type: str, description: "The URL that tests the access to the npm registry."}
       preflight_pip_url: {type: str, description: "The URL that tests the access to the package index."}
-      preflight_debian_url: {type: str, description: "The URL that tests the access to Debian's packages for the images."}
       preflight_address: {type: str, description: "The address that the host must have."}
       preflight_public_address: {type: str, choices: [warn, allow, refuse], description: "What a public address causes."}
       preflight_groups: {type: list, elements: str, description: "The host's groups that the stack uses."}

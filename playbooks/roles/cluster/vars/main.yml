@@ -21,6 +21,25 @@ cluster_remote_etcd: >-
 # A line of a unit, followed by the files that it reads. With their digests, a file that only has a new time restarts nothing.
 cluster_note_digests: ExecStartPre=-+/bin/sh -c 'umask 077; sha256sum -- "$$@" >/run/%n.sha256 2>/dev/null; true' sh
 
+# Whether the host has settings for these two roles.
+cluster_declares:
+  firewall: >-
+    ${bool(firewall_http_only!false) || firewall_refuse?has_content || firewall_drop_macs?has_content || firewall_no_ping?has_content
+    || firewall_rules?has_content || firewall_ipv6_rules?has_content}
+  links: ${bool(links_forward!false) || links_bridge?has_content || links_namespaces?has_content || links_vlan?has_content}
+cluster_filter_marker: /etc/plumb-firewall
+
+# The programs for which the hosts get the lab's stand-ins.
+cluster_stand_ins: >-
+  ${[[network_provider?cap_first, (network_provider == "weave")?then(weave_url, calicoctl_url)], ["Mesos", mesos_master_url]]
+  ?filter(program -> stack == "mesos" && program[1]?contains("/lab/stand-ins/"))?map(program -> program[0])}
+
+cluster_login_profile: /etc/profile.d/plumb-cluster.sh
+cluster_login_directory: /usr/local/lib/plumb-login
+
+# Empty, or with a slash only at its start.
+cluster_notebook_path: ${jupyter_base_url?ensure_starts_with("/")?remove_ending("/")}
+
 cluster_proxy_pem: /etc/http-proxy/server.pem
 cluster_proxy_ca: /etc/http-proxy/ca.crt
 
@@ -68,5 +87,9 @@ cluster_ssh_hosts: ${groups[(stack == "swarm")?then("docker", "mesos_agent")]?so
 cluster_ssh_containers: >-
   ${cluster_ssh_hosts?map(host -> {"host": host, "name": "ssh-" + host?replace(".", "-"), "ip": jupyter_address?keep_before_last(".") + "."
   + (jupyter_address?keep_after_last(".")?number + 1 + cluster_ssh_hosts?seq_index_of(host))})}
+
+cluster_service_names: >-
+  ${["jupyter", "jupyter-relay"] + bool(ssh_containers)?then(cluster_ssh_containers?map(ssh -> ssh.name), [])
+  + flatten((groups.mesos_framework![])?map(host -> (hostvars[host].mesos_services![])?map(service -> service.name)))}
 
 mesos_archive_pattern: '.*[.](tar|t[gxb]z).*'

@@ -1,3 +1,7 @@
+# In place of:
+#     docker swarm leave --force
+#     dockerd --cluster-store etcd://ADDRESS:2379
+
 # Before the package: a docker without a cluster store is not even installed.
 - import_tasks: version.yml
 

@@ -1,3 +1,7 @@
+# In place of:
+#     apt install etcd
+#     etcd --name NAME --listen-peer-urls URL --listen-client-urls URLS --initial-cluster-token TOKEN --initial-cluster MEMBERS ...
+
 # The packages, and with etcd_tls the certificates.
 - import_tasks: install.yml
 - import_tasks: repair.yml

@@ -18,6 +18,8 @@ firewall_admit_cluster: auto
 
 # Custom rules that follow these, with the arguments of module iptables.
 firewall_rules: []
+# With firewall_ipv6: true, as in a new project, the rules above hold for IPv6 too, but with these in place of firewall_rules.
+firewall_ipv6_rules: []
 
 # Whether the rules are restored at boot.
 firewall_persist: true

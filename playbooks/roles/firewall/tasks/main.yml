@@ -1,3 +1,9 @@
+# In place of:
+#     iptables -A INPUT -s ADDRESS -j REJECT
+#     iptables -A INPUT -m mac --mac-source MAC -j DROP
+#     iptables -A INPUT -s ADDRESS -p icmp --icmp-type 8 -j DROP
+#     iptables -A INPUT -p tcp --dport 80 -j ACCEPT; iptables -P INPUT DROP
+
 - name: look for parts of the cluster
   command:
     argv: [sh, -c, 'for path; do [ ! -e "$path" ] || echo "$path"; done', sh,
@@ -7,22 +13,54 @@
   check_mode: false
   when: bool(firewall_http_only) && firewall_admit_cluster?string == "auto" && cluster_hosts?seq_contains(inventory_hostname)
 
+- name: find who has set the policies
+  command:
+    argv: [sh, -s, "${firewall_policy_note}", '${(firewall_ipv6??)?then("ipv6", "")}']
+    stdin: ${file("policy-owners")}
+  register: firewall_found
+  changed_when: false
+  check_mode: false
+
+- name: note a policy that was DROP before
+  copy:
+    dest: ${firewall_policy_note}.${item}
+    content: |
+      # While this file exists, the policy of INPUT stays DROP when firewall_http_only is turned off.
+    mode: '0644'
+  loop: ${firewall_closed_versions}
+  when: firewall_findings?seq_contains(item + " closed by others")
+
 # In a separate chain that precedes all other rules; the rules of docker, Calico and Weave are not touched.
 - name: configure the rules for incoming packets
   iptables_chain:
     chain: INPUT
-    policy: "${bool(firewall_http_only)?then('DROP', 'ACCEPT')}"
-    persist: "${firewall_persist}"
-    rules: >-
-      ${firewall_refuse?map(from -> {"source": from, "jump": "REJECT"})
-      + firewall_drop_macs?map(from -> {"mac_source": from, "jump": "DROP"})
-      + firewall_no_ping?map(from ->
-      {"source": from, "protocol": "icmp", "icmp_type": "echo-request", "jump": "DROP"})
-      + firewall_rules
-      + bool(firewall_http_only)?then([
-      {"in_interface": "lo", "jump": "ACCEPT"},
-      {"ctstate": ["ESTABLISHED", "RELATED"], "jump": "ACCEPT"},
-      {"protocol": "tcp", "destination_ports": firewall_http_ports, "jump": "ACCEPT"}]
-      + firewall_managed_from?map(from ->
-      {"source": from, "protocol": "tcp", "destination_port": firewall_ssh_port, "jump": "ACCEPT"})
-      + firewall_admits_cluster?then(firewall_cluster_rules, []), [])}
+    policy: ${firewall_chain_policy!omit}
+    persist: ${firewall_persist}
+    rules: ${firewall_chain_rules}
+  vars: {firewall_chain_version: ipv4}
+
+- name: configure the rules for IPv6
+  iptables_chain:
+    chain: INPUT
+    name: firewall
+    ip_version: ipv6
+    state: ${firewall_is_needed?then("present", "absent")}
+    policy: ${firewall_is_needed?then(firewall_chain_policy!omit, firewall_former_policy!omit)}
+    persist: ${firewall_persist}
+    rules: ${firewall_is_needed?then(firewall_chain_rules, omit)}
+  when: firewall_ipv6?? && (firewall_is_needed || firewall_findings?seq_contains("ipv6 has the chain"))
+  vars:
+    firewall_chain_version: ipv6
+    firewall_is_needed: ${bool(firewall_ipv6) && firewall_chain_rules?has_content}
+
+- name: remove the note of the policy
+  file: {path: "${firewall_policy_note}.${item}", state: absent}
+  loop: ${difference(["ipv4", "ipv6"], firewall_closed_versions)}
+  when: firewall_findings?seq_contains(item + " has the note")
+
+- name: warn of open ports for IPv6
+  preflight:
+    warnings:
+      - >-
+        firewall_http_only leaves all ports open for IPv6. To close them, set "firewall_ipv6: true". To accept that, set "firewall_ipv6: false".
+  when: bool(firewall_http_only) && !firewall_ipv6?? && firewall_findings?seq_contains("ipv6 is open")

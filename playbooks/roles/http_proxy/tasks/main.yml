@@ -1,3 +1,6 @@
+# In place of:
+#     configurable-http-proxy --default-target http://ADDRESS:8888 --port 8888
+
 - name: check the token
   assert:
     that: http_proxy_token == "" || http_proxy_token?length >= 16

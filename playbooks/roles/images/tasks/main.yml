@@ -1,3 +1,7 @@
+# In place of:
+#     docker build -t ssh .
+#     docker build -t jupyter .
+
 - name: pull the base image
   docker_image:
     name: ${base_image}
@@ -47,5 +51,4 @@
   set_fact:
     images_rebuilt: >-
       ${dict2items({"images_jupyter": jupyter_image, "images_ssh": ssh_image})
-      ?filter(image -> !ansible_play_hosts?map(host -> hostvars[host][image.key].changed)?seq_contains(false))?map(image -> image.value)}
-  when: ansible_check_mode
+      ?filter(image -> !ansible_play_hosts?map(host -> (hostvars[host][image.key].changed)!false)?seq_contains(false))?map(image -> image.value)}

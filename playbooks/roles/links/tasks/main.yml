@@ -1,3 +1,8 @@
+# In place of:
+#     ip netns add NAME; ip link add v-NAME type veth peer eth0 netns NAME
+#     ip link add br0 type bridge; ip link set PORT master br0
+#     ip link add link PARENT vlanID type vlan id ID
+
 - name: enable IP forwarding
   sysctl: {name: net.ipv4.ip_forward, value: "1"}
   when: bool(links_forward)

@@ -1,3 +1,6 @@
+# In place of:
+#     mesos-agent --master URL --containerizers docker --work_dir DIRECTORY
+
 - name: check the settings
   assert:
     that: mesos_agent_url?has_content == mesos_agent_checksum?has_content

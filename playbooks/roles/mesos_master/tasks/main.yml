@@ -1,3 +1,6 @@
+# In place of:
+#     mesos-master --zk URL --quorum NUMBER --work_dir DIRECTORY
+
 - name: check the settings
   assert:
     that:

@@ -1,3 +1,6 @@
+# In place of:
+#     python3 scheduler.py
+
 - name: require exactly one scheduler
   assert:
     that: groups.mesos_framework?size == 1
@@ -35,7 +38,6 @@
   register: mesos_declared_before
   changed_when: false
   check_mode: false
-  when: ansible_check_mode
 
 # The running scheduler rereads the file by itself: no restart.
 - name: declare the services
@@ -47,11 +49,11 @@
 
 - name: note whether the notebook would be replaced
   set_fact:
-    mesos_notebook_replaced: ${before?filter(service -> service.image == jupyter_image && !after?map(other -> to_json(other))?seq_contains(to_json(service)))?has_content}
+    mesos_notebook_replaced: ${before?filter(service -> (service.image!"") == jupyter_image && !after?map(other -> to_json(other))?seq_contains(to_json(service)))?has_content}
   vars:
     before: ${from_json(mesos_declared_before.stdout).services![]}
     after: ${from_json(template("../templates/mesos-services.json.ftl")).services}
-  when: ansible_check_mode && mesos_declared.changed
+  when: mesos_declared_before?? && mesos_declared.changed
 
 - name: write the unit
   template:

@@ -7,7 +7,7 @@ notebook_history_size: 2048
 # How long an apply waits for the page, and for a copy that makes no progress, in seconds.
 notebook_patience: 180
 # The notebook, as seen from a host of the group proxy.
-notebook_url: http://127.0.0.1:${http_proxy_port}
+notebook_url: http://127.0.0.1:${http_proxy_port}${cluster_notebook_path}
 # How you run a command on a host, for the hint at the end of a run.
 notebook_run_command: plumb run ${inventory_hostname} -a
 # Whether teardown.yml deletes the notebook's files.

@@ -20,7 +20,9 @@ properties:
     when: stale?has_content
     now: '"runs with an old " + stale?join(", ")'
     wanted: '"restarted, which ends its kernels"'
-    steps: [{run: [docker, stop, "${outdated}"]}]
+    steps:
+      # So that plumb status counts no crash.
+      - run: [sh, -c, 'systemd-cat -t plumb-replaces echo "$@"; docker stop "$@"', sh, "${outdated}"]
 footprint:
   - {reads: "${token_file}", when: "token_file??"}
   - {observes: running containers}

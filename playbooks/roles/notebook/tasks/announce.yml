@@ -1,7 +1,8 @@
+# In each mode, because a plan evaluates ansible_check_mode as its apply does.
 - name: announce the end of the notebook's kernels
   debug:
     msg: The apply ends the notebook's kernels, because ${cause}. Saved files <#if bool(notebook_keep_files)>stay<#else>stay only in its volumes</#if>.
-  when: ansible_check_mode && (notebook_runs_here!false) && cause?has_content
+  when: (notebook_runs_here!false) && cause?has_content
   vars:
     cause: |-
       <#compress>

@@ -19,4 +19,4 @@
 
 - name: note that the files would move
   set_fact: {notebook_moves: true}
-  when: ansible_check_mode && notebook_moved.changed
+  when: notebook_moved.changed

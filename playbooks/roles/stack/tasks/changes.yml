@@ -1,7 +1,7 @@
 # Refuses, before any change, the edits of the inventory that need a procedure.
 - name: find what the host runs
   command:
-    argv: [sh, -s, '${mesos_master_settings_file!"/etc/mesos/master.env"}']
+    argv: [sh, -s, '${mesos_master_settings_file!"/etc/mesos/master.env"}', "${cluster_filter_marker}"]
     stdin: ${file("running-parts")}
   register: stack_running
   changed_when: false
@@ -15,3 +15,10 @@
   preflight:
     refusals: ${stack_refusals![]}
   when: ansible_play_hosts?filter(host -> hostvars[host].stack_refusals?has_content)?has_content
+
+- name: warn of what the inventory has not decided
+  preflight:
+    warnings: ["${stack_left_out}", "${stack_unasked_provider}"]
+  when: stack_left_out?has_content || stack_unasked_provider?has_content
+  vars:
+    stack_unasked_provider: ${(network_provider_exclusive??)?then("", stack_second_provider)}

@@ -8,6 +8,10 @@ the container network ${name} has the range ${network[3]}, but ${range} is decla
       plumb apply playbooks/remove-network.yml -e remove_network=yes && plumb up
 
 </#list>
+<#if bool(network_provider_exclusive!false)>
+${stack_second_provider}
+
+</#if>
 <#if stack == "mesos">
 <#if hostvars[inventory_hostname].jupyter_address?? && !cidr_contains(container_cidr, jupyter_address)>
 jupyter_address is ${jupyter_address}, which is outside of container_cidr, ${container_cidr}. Change both together.

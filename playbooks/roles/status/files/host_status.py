@@ -23,21 +23,24 @@ FILES_PROGRAM = "/usr/local/sbin/notebook-files"
 LAST_BACKUP = Path("/var/lib/plumb-cluster/last-backup.json")
 ETCD_TLS = "/etc/etcd/tls"
 RECENT = 3600
-OWN_CONTAINER = re.compile(r"mesos-.+|calico-node|weave(proxy|plugin)?|jupyter-relay")
+OWN_CONTAINER = re.compile(r"mesos-.+|jupyter-relay")
+PROVIDERS = {"calico": ["calico-node"], "weave": ["weave", "weaveproxy", "weaveplugin"]}
+# The seconds after an ordered restart within which Mesos and the swarm notice the containers that it has ended.
+NOTICED_WITHIN = 60
 DATA_DIRECTORIES = ("/var/lib/docker", "/var/lib/etcd", "/var/lib/mesos", "/var/lib/zookeeper")
 # In systemd's catalog: a unit has ended, and is restarted automatically.
 RESTART_SCHEDULED = "5eb03494b6584870a536b337290809b3"
 
 
-def execute(*words: str) -> subprocess.CompletedProcess[str]:
+def execute(*words: str, patience: int = PATIENCE) -> subprocess.CompletedProcess[str]:
     try:
-        return subprocess.run(words, capture_output=True, text=True, errors="replace", timeout=PATIENCE, check=False)
+        return subprocess.run(words, capture_output=True, text=True, errors="replace", timeout=patience, check=False)
     except subprocess.TimeoutExpired as problem:
-        raise OSError(f"no answer within {PATIENCE} s") from problem
+        raise OSError(f"no answer within {patience} s") from problem
 
 
-def run(*words: str) -> str:
-    ended = execute(*words)
+def run(*words: str, patience: int = PATIENCE) -> str:
+    ended = execute(*words, patience=patience)
     if ended.returncode:
         raise OSError((ended.stderr.strip() or f"{words[0]} ended with status {ended.returncode}").splitlines()[-1])
     return ended.stdout.strip()
@@ -73,6 +76,13 @@ def keeps_failing(crashes: list[float], starts: list[float], now: float) -> bool
     is_series = pause < (900 if len(crashes) > 2 else 75)
     started = min((start for start in starts if start >= max(crashes)), default=now)
     return is_series and now - started < max(2 * pause, 20)
+
+
+def is_ordered(end: float, lines: list[str]) -> bool:
+    """Returns whether a container has ended at one of a host's restarts, which files/ordered-stops prints."""
+    stops, starts = ([float(line.split()[0]) for line in lines if line.endswith(word)] for word in ("stop", "start"))
+    # Docker's times are cut to whole seconds.
+    return any(stop - 1 <= end <= min((start for start in starts if start >= stop), default=stop) + NOTICED_WITHIN for stop in stops)
 
 
 def scheduler_starts(entries: list[tuple[float, str]], name: str) -> list[float]:
@@ -141,6 +151,10 @@ class Host:
                 self.roles[name] = self.services[unit]
         if "mesos_framework" in self.groups and self.is_active("mesos-scheduler"):
             readers["scheduler"] = self.read_scheduler
+        if "docker" in readers:
+            readers["workload"] = self.read_paused
+            if self.settings["calicoctl"]:
+                readers["calico"] = self.read_mesh
         readers["crashes"] = self.read_restarts
         with ThreadPoolExecutor(len(readers)) as pool:
             list(pool.map(self.attempt, readers, readers.values()))
@@ -154,6 +168,7 @@ class Host:
             "url_is_public": self.settings["proxy_is_public"],
             "crashes": self.crashes,
             "other_containers": self.other_containers,
+            "stand_ins": self.settings["stand_ins"],
             "problems": sorted(self.problems),
             "problem_kinds": self.problems,
         }
@@ -179,6 +194,8 @@ class Host:
 
     def count_crashes(self, kind: str, name: str, times: list[float], starts: list[float], command: str) -> None:
         now = time.time()
+        if kind == "workload":
+            times = [end for end in times if not any(is_ordered(end, lines) for lines in self.settings["stops"])]
         if recent := [moment for moment in times if now - moment < RECENT]:
             self.crashes[name] = len(recent)
             if keeps_failing(recent, starts, now):
@@ -263,8 +280,24 @@ class Host:
             if self.settings["network"] == "calico" and not run("docker", "ps", "--quiet", "--filter=name=^calico-node$", "--filter=status=running"):
                 self.add("calico", "the container calico-node does not run")
         rows = run("docker", "ps", '--format={{.Names}} {{.Label "com.docker.swarm.service.name"}}').splitlines()
-        self.other_containers = sorted(row.strip() for row in rows if len(row.split()) == 1 and not OWN_CONTAINER.fullmatch(row.strip()))
+        names = {row.strip() for row in rows if len(row.split()) == 1} - set(PROVIDERS.get(self.settings["network"], []))
+        self.other_containers = sorted(name for name in names if not OWN_CONTAINER.fullmatch(name))
+        if self.settings["network_is_exclusive"] and not self.in_swarm:
+            self.add("provider", *(f"{provider} runs, but network_provider is {self.settings['network']}. For the remedies, run: plumb up -C"
+                                   for provider, containers in PROVIDERS.items() if containers[0] in names))
         self.roles["docker"] = "ok"
+
+    def read_paused(self) -> None:
+        lines = run("sh", "-c", self.settings["scripts"]["paused"], "sh", self.settings["agent_work_dir"]).splitlines()
+        self.add("workload", *(f"the service {name} is paused. Run plumb up, or list it in cluster_paused_services"
+                               for line in lines if (name := line.partition(" ")[2]) in self.settings["unpaused"]))
+
+    def read_mesh(self) -> None:
+        calicoctl = self.settings["calicoctl"]
+        if run(*calicoctl, "config", "get", "nodeToNodeMesh", patience=4 * PATIENCE) != "off":
+            return
+        if self.settings["mesh_is_declared"] or not json.loads(run(*calicoctl, "get", "bgpPeer", "--output=json")):
+            self.add("calico", "Calico's BGP mesh is off. With calico_mesh: true, plumb up turns it on; calico_mesh: false accepts it")
 
     def read_swarm(self) -> None:
         swarm = json.loads(run("docker", "info", "--format={{json .Swarm}}"))
@@ -313,11 +346,12 @@ class Host:
 
     def read_proxy(self) -> None:
         scheme, port = "https" if self.settings["proxy_pem"] else "http", self.settings["proxy_port"]
+        path = self.settings["notebook_path"]
         # A user's certificate does not name the loopback address.
-        status = curl("--no-fail", "--insecure", "--output", os.devnull, "--write-out", "%{http_code}", f"{scheme}://127.0.0.1:{port}/api")
+        status = curl("--no-fail", "--insecure", "--output", os.devnull, "--write-out", "%{http_code}", f"{scheme}://127.0.0.1:{port}{path}/api")
         self.take_role("proxy", "ok" if status == "200" else f"status {status}", status == "200")
         if status == "200":
-            self.parts["url"] = f"{scheme}://{self.settings['proxy_host']}:{port}"
+            self.parts["url"] = f"{scheme}://{self.settings['proxy_host']}:{port}{path}"
 
     def read_files(self) -> None:
         if "docker" in self.groups and self.settings["keeps_files"]:
@@ -340,6 +374,21 @@ class Host:
             self.parts["last_backup"] = json.loads(LAST_BACKUP.read_bytes())
         except FileNotFoundError:
             self.parts["last_backup"] = None
+        if schedule and os.path.exists("/etc/systemd/system/plumb-backup.timer"):
+            self.examine_backup()
+
+    def examine_backup(self) -> None:
+        found = run("sh", "-c", self.settings["scripts"]["backup"], "sh", self.settings["backup_dir"], "/etc/plumb-backup/password", patience=RECENT)
+        state, _, path = found.partition(" ")
+        # The record of backup.yml has a path on the control machine, without a host.
+        host, _, recorded = (self.parts["last_backup"] or {}).get("file", "").partition(":")
+        if not state and host == self.settings["host"] and not os.path.exists(recorded):
+            state, path = "missing", recorded
+        if state and not (state == "missing" and self.settings["backup_moved_away"]):
+            accept = ". If you move backups off the hosts, set backup_moved_away: true" * (state == "missing")
+            self.add("backup", f"the last backup, {path}, is {state}. To make another, run there: systemctl start plumb-backup{accept}")
+            if path == recorded:
+                self.parts["last_backup"] = None
 
     def read_disks(self) -> None:
         paths: dict[int, str] = {}

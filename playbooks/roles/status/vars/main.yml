@@ -22,3 +22,22 @@ status_settings:
   proxy_pem: ${bool(http_proxy_tls)?then(cluster_proxy_pem, "")}
   backup_schedule: ${bool(notebook_keep_files)?then(backup_schedule, "")}
   backup_max_age_hours: ${int(backup_max_age_hours)}
+  backup_dir: ${backup_dir!"/var/backups/plumb-cluster"}/generations
+  backup_moved_away: ${bool(backup_moved_away)}
+  host: ${inventory_hostname}
+  notebook_path: ${cluster_notebook_path}
+  stand_ins: ${cluster_stand_ins}
+  network_is_exclusive: ${bool(network_provider_exclusive!false)}
+  # One host asks for all.
+  calicoctl: >-
+    ${(stack == "mesos" && network_provider == "calico" && bool(calico_mesh!true)
+    && inventory_hostname == (intersect(ansible_play_hosts, groups.docker![])?first)!"")?then(
+    ["env"] + calico_environment?keys?map(name -> name + "=" + calico_environment[name]) + [calicoctl], [])}
+  mesh_is_declared: ${calico_mesh??}
+  unpaused: ${difference(cluster_service_names, cluster_paused_services)}
+  agent_work_dir: ${mesos_agent_work_dir!"/var/lib/mesos/agent"}
+  stops: ${ansible_play_hosts?map(host -> (hostvars[host].status_stops.stdout_lines)![])}
+  # The probes of a check, so that both agree.
+  scripts:
+    backup: ${file(role_path + "/../backup/modules/first_backup.sh")}
+    paused: ${file(role_path + "/../cluster/modules/paused_services.sh")}

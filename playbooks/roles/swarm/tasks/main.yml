@@ -1,3 +1,7 @@
+# In place of:
+#     docker swarm init; docker swarm join
+#     docker service create --name jupyter jupyter
+
 - name: check the hosts of the swarm
   assert:
     that: swarm_strangers?size == 0
@@ -53,6 +57,8 @@
     attachable: true
     ipam_config: [{subnet: "${swarm_subnet}"}]
   when: swarm_state == "present"
+
+- import_role: {name: cluster, tasks_from: resume}
 
 - name: run the notebook
   docker_swarm_service:

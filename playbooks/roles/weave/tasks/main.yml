@@ -1,3 +1,7 @@
+# In place of:
+#     weave launch --password PASSWORD --ipalloc-range RANGE PEER...
+#     weave expose
+
 - name: check the settings
   assert:
     that: weave_checksum?has_content

@@ -1,3 +1,6 @@
+# In place of:
+#     zkServer.sh start
+
 - name: require an odd number of servers
   assert:
     that:

@@ -24,6 +24,22 @@ class HostStatusTest {
       """;
 
   @Test
+  void countsNoEndAtAnOrderedRestart(@TempDir Path folder) throws Exception {
+    String script =
+        """
+        import sys
+        sys.path.insert(0, "playbooks/roles/status/files")
+        from host_status import is_ordered
+        lines = ["100.5 stop", "900 stop", "300 start", "600 start"]
+        print([end for end in (90, 100, 250, 350, 400, 600, 910, 1000) if not is_ordered(end, lines)])
+        """;
+    try (MesosPrograms programs = new MesosPrograms(folder)) {
+      assertThat(programs.run("python3", "-Bc", script).strip())
+          .isEqualTo("0: [90, 400, 600, 1000]");
+    }
+  }
+
+  @Test
   void countsARecoveryFromTheStartThatFollowsASlowRestart(@TempDir Path folder) throws Exception {
     try (MesosPrograms programs = new MesosPrograms(folder)) {
       assertThat(programs.run("python3", "-Bc", CRASHES).strip()).isEqualTo("0: True True False");

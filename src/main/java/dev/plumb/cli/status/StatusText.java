@@ -124,6 +124,13 @@ public final class StatusText {
                     host.getKey()
                         + ": "
                         + String.join(", ", host.getValue().texts("other_containers"))));
+    add(
+        "Stand-ins",
+        hosts.values().stream()
+            .map(host -> String.join(" and ", host.texts("stand_ins")))
+            .filter(names -> !names.isEmpty())
+            .distinct()
+            .map(names -> "the lab's own programs run in place of " + names));
     List<String> problems = status.texts("problems");
     add(
         "Problems",

@@ -48,6 +48,28 @@ class InitCommandTest {
         .isZero();
   }
 
+  /** {@code -Dplumb.record=true} writes it. */
+  @Test
+  void writesTheInventoryOfTheCloneButForWhatItsGroupVariablesOverride() throws IOException {
+    assertThat(plumb("init", "--cluster", folder.toString(), "--linked")).isZero();
+    Path inventory = Path.of("inventory/hosts.yml");
+    String text = Files.readString(folder.resolve(inventory));
+    for (String file : List.of("group_vars/all.yml", "group_vars/mesos_framework.yml")) {
+      for (String line : Files.readAllLines(inventory.resolveSibling(file))) {
+        if (line.matches("\\w+:.*")) {
+          String entry =
+              "(?m)^ {4}(%s):.*\n( {6}.*\n)*".formatted(line.substring(0, line.indexOf(':')));
+          text = text.replaceFirst(entry, "    # $1 is in " + file + ".\n");
+        }
+      }
+    }
+    if (Boolean.getBoolean("plumb.record")) {
+      Files.writeString(inventory, text);
+    }
+
+    assertThat(inventory).hasContent(text);
+  }
+
   @Test
   void givesEachProjectItsOwnTokenAndNoDeadLink() throws IOException {
     assertThat(plumb("init", "--cluster", folder + "/a")).isZero();

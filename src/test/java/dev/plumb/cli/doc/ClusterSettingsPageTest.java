@@ -99,6 +99,9 @@ class ClusterSettingsPageTest {
             """);
     Map<String, Value> defaults = defaults();
     for (String line : Files.readAllLines(ROLE.resolve("meta/argument_specs.yml"))) {
+      if (line.startsWith("      # ---- Computed")) {
+        break;
+      }
       if (line.startsWith("      # ---- ")) {
         page.append("\n## ").append(line.substring("      # ---- ".length()));
         page.append("\n\n| setting | takes | default | |\n| --- | --- | --- | --- |\n");

@@ -21,6 +21,8 @@
     etcd_tls: true
     # A member that is not in the group fails a run.
     etcd_refuse_other_members: true
+    # In root's login shell, etcdctl and calicoctl need no address or certificate.
+    cluster_login_commands: true
 @all
 
     # ---- dockerd
@@ -38,10 +40,15 @@
 
     # calico (routed) or weave (an overlay; slower, any topology). Choose before the first run.
     network_provider: calico
+    network_provider_exclusive: true
     # calicoctl_checksum: sha256:DIGITS
     # calico_node_image: quay.io/calico/node:v1.1.3
     # always, on a network that checks source addresses, as most clouds do.
     # calico_ipip: never
+    # More options of "calicoctl node run", for example {as: "64513"}.
+    calico_node_options: {}
+    # Each node has a BGP session with each other. false, if you have route reflectors.
+    calico_mesh: true
 
     # ---- IP pools
 
@@ -98,6 +105,7 @@
 
     # It requires a token.
     jupyter_authentication: true
+    # jupyter_base_url: /notebook
     # In megabytes: auto is nearly half of the smallest host's. A part of it can be shared memory.
     jupyter_memory: auto
     jupyter_shared_memory_percent: 50
@@ -122,9 +130,8 @@
     http_proxy_tls: true
     # http_proxy_tls_certificate: /path/to/fullchain.pem
     # http_proxy_tls_key: /path/to/key.pem
-    # The port is meant for everybody: plumb status tries it, and playbooks/firewall.yml leaves it open, like the ways between the hosts.
+    # The port is meant for everybody: plumb status tries it, and firewall_http_only leaves it open.
     http_proxy_public: true
-    firewall_admit_cluster: true
     # Only the hosts above reach the other ports, and they must use private addresses among themselves.
     cluster_firewall: true
     cluster_allow_public: false
@@ -136,3 +143,22 @@
     cluster_repair_flags: true
     http_proxy_exclusive: true
     container_images_identical: true
+
+    # ---- packet filters
+
+    firewall_in_up: true
+    firewall_ipv6: true
+    # firewall_refuse: [192.168.199.116]
+    # firewall_drop_macs: ["ac:bc:32:d2:6d:b3"]
+    # firewall_no_ping: [192.168.199.116]
+    # Closes all ports but 80, SSH and the notebook's. The hosts still reach each other.
+    # firewall_http_only: true
+    firewall_admit_cluster: true
+
+    # ---- links
+
+    links_in_up: true
+    # links_bridge: br0
+    # links_bridge_ports: [eth1, eth2]
+    # links_namespaces: [{name: blue, address: 10.20.0.2/24}]
+    # links_vlan: {id: 10, namespace: blue, address: 10.30.0.1/24, peer_address: 10.30.0.2/24}

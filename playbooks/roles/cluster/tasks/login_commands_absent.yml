@@ -1,0 +1,3 @@
+- name: remove root's commands
+  file: {path: "${item}", state: absent}
+  loop: ["${cluster_login_profile}", "${cluster_login_directory}"]
