@@ -170,7 +170,7 @@ edit_inventory() {
     if [[ -n ${PLUMB_PROGRAMS-} ]]; then
       sed 's/^/    /' "$PLUMB_PROGRAMS"
     else
-      grep -E '^    (calico|mesos_master|mesos_agent)[a-z_0-9]*: ' "$inventory"
+      grep -E '^    (calicoctl|calico_node|mesos_master|mesos_agent)[a-z_0-9]*: ' "$inventory"
     fi
   } >>inventory/hosts.yml
 }

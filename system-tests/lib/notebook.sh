@@ -4,7 +4,7 @@
 
 readonly files=/var/lib/plumb-notebooks/files token_file=/etc/plumb-cluster/jupyter-token
 # The host whose proxy and token the requests use.
-via=node0 scheme=http
+via=node0 scheme=http base_url=''
 layer=cluster
 
 make_cluster() {
@@ -42,7 +42,7 @@ needs_token() {
 
 api() {
   curl -kfsS --noproxy '*' --max-time 20 -H @<(echo "Authorization: token $(on "$via" cat $token_file)") "${@:2}" \
-    "$scheme://$(address_of "$via"):8888/$1"
+    "$scheme://$(address_of "$via"):8888$base_url/$1"
 }
 
 # Saves a file with a new random text, and keeps a copy.
