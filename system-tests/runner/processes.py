@@ -5,7 +5,7 @@ import os
 import signal
 import subprocess
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import IO
 
@@ -21,8 +21,8 @@ class Process:
     def __init__(self, job: Job, tools: Tools, lab: str, log: IO[str] | None = None) -> None:
         self.job, self.lab, self.started = job, lab, time.monotonic()
         isolation = OWN_STATE if {"root", "lab"} & set(job.needs) and os.geteuid() == 0 else []
-        # A shell's background jobs ignore SIGINT, which some tests send.
-        self.child = subprocess.Popen(["env", "--default-signal=INT,QUIT,HUP", *isolation, job.script, *job.arguments], cwd=tools.top, start_new_session=True,
+        # A shell's background jobs ignore SIGINT, which some tests send. env also unblocks these signals.
+        self.child = subprocess.Popen(["env", "--default-signal=INT,QUIT,HUP,TERM", *isolation, job.script, *job.arguments], cwd=tools.top, start_new_session=True,
                                       env=tools.environment(job) | {"PLUMB_LAB": lab}, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     @property
@@ -32,6 +32,16 @@ class Process:
     def stop(self) -> None:
         _stop_group(self.child.pid, lambda: self.child.poll() is None)
         self.child.wait()
+
+
+@contextlib.contextmanager
+def uninterrupted() -> Iterator[None]:
+    """Delays signals, so that no job runs before the runner has noted it."""
+    former = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM, signal.SIGHUP})
+    try:
+        yield
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, former)
 
 
 def _stop_group(leader: int, runs: Callable[[], bool]) -> None:

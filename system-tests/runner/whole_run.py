@@ -9,7 +9,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from processes import Process, identity, layers_of, stop_survivor, take_down
+from processes import Process, identity, layers_of, stop_survivor, take_down, uninterrupted
 from progress import Progress, Result
 from suites import Job, Suites
 from tools import CACHE, Tools
@@ -78,7 +78,7 @@ class WholeRun:
         # A runner that was killed has left its hosts.
         take_down(self.top, job, lab, forget=not job.lab)
         print(f"{time.strftime('%T')} started {job.name}", flush=True)
-        with self._log(job).open("w") as log:
+        with self._log(job).open("w") as log, uninterrupted():
             self.running.append(Process(job, tools, lab, log))
         self._log(job).with_suffix(".pid").write_text(identity(self.running[-1].child.pid))
 
