@@ -14,18 +14,18 @@
     - import_role: {name: docker, tasks_from: answering}
 
 - import_playbook: stack.yml
-- import_playbook: ports.yml
 
 # Before the daemons: their repair may need a rule that is gone.
 - name: packet filters and links
   hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   tasks:
-    - import_role: {name: links, tasks_from: in_up}
-      when: bool(links_in_up!false)
     - import_role: {name: firewall, tasks_from: in_up}
       when: bool(firewall_in_up!false) && (cluster_declares.firewall || ((stack_running.stdout_lines)![])?seq_contains("filters marked"))
+    - import_role: {name: links, tasks_from: in_up}
+      when: bool(links_in_up!false)
 
+- import_playbook: ports.yml
 - import_playbook: packages.yml
 - import_playbook: notebook-files.yml
 - import_playbook: secrets.yml
