@@ -9,7 +9,14 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from processes import Process, identity, layers_of, stop_survivor, take_down, uninterrupted
+from processes import (
+    Process,
+    identity,
+    layers_of,
+    stop_survivor,
+    take_down,
+    uninterrupted,
+)
 from progress import Progress, Result
 from suites import Job, Suites
 from tools import CACHE, Tools
