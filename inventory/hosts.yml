@@ -63,7 +63,7 @@ cluster:
     # A member that is not in the group fails a run.
     etcd_refuse_other_members: true
     # In root's login shell, etcdctl and calicoctl need no address or certificate.
-    cluster_login_commands: true
+    # cluster_login_commands: true
 
     # ---- dockerd
 
@@ -71,7 +71,7 @@ cluster:
     docker_settings: {}
     # Each container keeps three log files of this size, also beside other log-opts.
     container_log_megabytes: 10
-    container_log_keep_limit: true
+    # container_log_keep_limit: true
     # The cluster store. Default: the host's own member of etcd, or all members for a host without one.
     # docker_cluster_store: etcd://10.0.0.1:2379
 
@@ -79,7 +79,7 @@ cluster:
 
     # calico (routed) or weave (an overlay; slower, any topology). Choose before the first run.
     # network_provider is in group_vars/all.yml.
-    network_provider_exclusive: true
+    # network_provider_exclusive: true
     # calicoctl_checksum: sha256:DIGITS
     # calico_node_image: quay.io/calico/node:v1.1.3
     # always, on a network that checks source addresses, as most clouds do.
@@ -87,7 +87,7 @@ cluster:
     # More options of "calicoctl node run", for example {as: "64513"}.
     calico_node_options: {}
     # Each node has a BGP session with each other. false, if you have route reflectors.
-    calico_mesh: true
+    # calico_mesh: true
 
     # ---- IP pools
 
@@ -124,10 +124,10 @@ cluster:
     # jupyter_base_url: /notebook
     # In megabytes: auto is nearly half of the smallest host's. A part of it can be shared memory.
     jupyter_memory: auto
-    jupyter_shared_memory_percent: 50
-    jupyter_init: true
+    # jupyter_shared_memory_percent: 50
+    # jupyter_init: true
     # A deleted file is in earlier-versions, so it needs no trash.
-    jupyter_trash: false
+    # jupyter_trash: false
     # Where each host keeps its files. After a change, plumb up moves them.
     notebook_dir: /var/lib/plumb-notebooks
     # Each host runs a container to which the notebook can log in: ssh ssh-node0
@@ -135,7 +135,7 @@ cluster:
 
     # ---- backups, which each host keeps in /var/backups/plumb-cluster/generations
 
-    backup_schedule: daily
+    # backup_schedule: daily
     backup_generations: 7
 
     # ---- access
@@ -160,8 +160,8 @@ cluster:
 
     # ---- packet filters
 
-    firewall_in_up: true
-    firewall_ipv6: true
+    # firewall_in_up: true
+    # firewall_ipv6: true
     # firewall_refuse: [192.168.199.116]
     # firewall_drop_macs: ["ac:bc:32:d2:6d:b3"]
     # firewall_no_ping: [192.168.199.116]
@@ -171,8 +171,12 @@ cluster:
 
     # ---- links
 
-    links_in_up: true
+    # links_in_up: true
     # links_bridge: br0
     # links_bridge_ports: [eth1, eth2]
     # links_namespaces: [{name: blue, address: 10.20.0.2/24}]
     # links_vlan: {id: 10, namespace: blue, address: 10.30.0.1/24, peer_address: 10.30.0.2/24}
+
+    # ---- for -e stack=swarm
+
+    swarm_availability: active

@@ -50,7 +50,7 @@ class InitCommandTest {
 
   /** {@code -Dplumb.record=true} writes it. */
   @Test
-  void writesTheInventoryOfTheCloneButForWhatItsGroupVariablesOverride() throws IOException {
+  void writesTheInventoryOfTheCloneButForOverriddenAndNewSettings() throws IOException {
     assertThat(plumb("init", "--cluster", folder.toString(), "--linked")).isZero();
     Path inventory = Path.of("inventory/hosts.yml");
     String text = Files.readString(folder.resolve(inventory));
@@ -63,6 +63,12 @@ class InitCommandTest {
         }
       }
     }
+    // A cluster that runs from the released file must get no restart, image or rule from these.
+    String forNewClusters =
+        "container_log_keep_limit|jupyter_(shared_memory_percent|init|trash)|backup_schedule|calico_mesh"
+            + "|cluster_login_commands|network_provider_exclusive|firewall_ipv6|(firewall|links)_in_up";
+    text = text.replaceAll("(?m)^ {4}(" + forNewClusters + "):", "    # $1:");
+    text += "\n    # ---- for -e stack=swarm\n\n    swarm_availability: active\n";
     if (Boolean.getBoolean("plumb.record")) {
       Files.writeString(inventory, text);
     }
