@@ -1,6 +1,10 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.Cli;
+import dev.plumb.cli.run.PlaybookRunner;
+import dev.plumb.cli.run.Wiring;
+import dev.plumb.engine.RunHooks;
+import dev.plumb.module.ModuleRegistry;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.Prompter;
 import java.io.ByteArrayOutputStream;
@@ -59,6 +63,21 @@ record LocalCheckout(Path directory, ByteArrayOutputStream out) {
         watcher.round();
       }
     }
+  }
+
+  /** Runs only the apply of a repair, with the options for reports that a watcher keeps from it. */
+  int applyRepair(String... options) {
+    ProcessEnvironment environment = environment();
+    PlaybookCommand.Options given =
+        new PlaybookCommand.Apply().options(Cli.parse(words("apply", options)), environment);
+    ModuleRegistry modules = Wiring.modules();
+    return new PlaybookRunner(given.hosts(), given.reporting(), false, modules, environment)
+        .runRound(
+            PlaybookCommand.playbooks(given, modules, environment),
+            PlaybookCommand.inventory(given, environment),
+            RunHooks.NONE.repairing((_, _) -> true),
+            _ -> {},
+            () -> {});
   }
 
   String output() {
