@@ -2,6 +2,7 @@ package dev.plumb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.project.catalog.Modules;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,6 +62,60 @@ class SourceRulesTest {
     }
     assertThat(shellBlocks).isPositive();
     assertThat(found).as("scripts to load with ShellScript").isEmpty();
+  }
+
+  /** A rewording would change the decision. The writer and the reader must share a constant. */
+  @Test
+  void comparesNoProblemOrChangeWithAPhraseOfItsOwn() throws IOException {
+    String call =
+        "\\s*\\.(contains|startsWith|endsWith|equals|matches|indexOf|replace\\w*)\\(\\s*\"[^\"\\n]*";
+    Pattern read =
+        Pattern.compile(
+            "(summary(\\(\\))?|detail(\\(\\))?|reason\\(\\))"
+                + call
+                + "[a-z]{3}"
+                + "|(before|after)\\(\\)"
+                + call
+                + "[a-z] [a-z]");
+
+    assertThat(List.of("detail.contains(\"Its journal\")", "each.after().equals(\"as declared\")"))
+        .allMatch(read.asPredicate());
+    assertThat(filesWith(read)).isEmpty();
+  }
+
+  /** A copy would keep the old words, which nothing recognizes any more. */
+  @Test
+  void spellsEachRecognizedPhraseInOneClass() throws IOException {
+    Map<String, String> owners =
+        Map.of(
+            "Its (log|journal) (ends|has)", "LogHeading.java",
+            "\"(plumb )?does not support ", "Unsupported.java",
+            "\"(Unknown (module|argument|keyword)|Invalid arguments?)\"[,;)]", "Unsupported.java",
+            "\"the view lacks ", "ReasonWording.java");
+
+    for (var owner : owners.entrySet()) {
+      assertThat(filesWith(Pattern.compile(owner.getKey())))
+          .as(owner.getKey())
+          .containsExactly(owner.getValue());
+    }
+  }
+
+  /** A role's script cannot use the constant, and projects have copies of it. */
+  @Test
+  void quotesTheLogOfFelixBelowAHeadingThatIsMasked() {
+    assertThat(Path.of("playbooks/roles/calico/modules/calico_felix.sh"))
+        .content()
+        .contains(LogHeading.END_OF_LOG.text());
+  }
+
+  private static List<String> filesWith(Pattern pattern) throws IOException {
+    List<String> found = new ArrayList<>();
+    for (Path file : files()) {
+      if (pattern.matcher(Files.readString(file)).find()) {
+        found.add(file.getFileName().toString());
+      }
+    }
+    return found;
   }
 
   private static List<Path> files() throws IOException {

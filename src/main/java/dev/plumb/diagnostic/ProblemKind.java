@@ -126,12 +126,7 @@ public enum ProblemKind {
 
   /** Returns whether plumb lacks something that a task names. */
   public static boolean isUnsupported(Diagnostic problem) {
-    return problem
-            .summary()
-            .matches("(Unknown|Unsupported) (module|argument|keyword|filter|test|lookup)")
-        || problem
-            .detail()
-            .matches("(?s).*(There is no (filter|test|lookup) |does not support ).*");
+    return Unsupported.matches(problem);
   }
 
   /**
@@ -139,12 +134,7 @@ public enum ProblemKind {
    * refusal that protects the host is none of these.
    */
   public static boolean isLimitOfModule(Diagnostic problem) {
-    return problem.summary().equals("Unknown argument")
-        || (problem.summary().matches("Invalid arguments?")
-            && problem
-                .detail()
-                .matches(
-                    "(?s)The (module \\S+|argument \\S+|\\w+) (does not support|must be one of) .*"));
+    return Unsupported.isLimitOfModule(problem);
   }
 
   public static boolean isAboutPluginsNotRun(Diagnostic problem) {

@@ -3,6 +3,7 @@ package dev.plumb.module;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.TypeWords;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
@@ -207,7 +208,8 @@ final class ArgConversion {
         return constant;
       }
     }
-    throw new IllegalArgumentException("must be " + describe(type) + ", but was \"" + text + "\"");
+    throw new IllegalArgumentException(
+        TypeWords.MUST_BE + describe(type) + ", but was \"" + text + "\"");
   }
 
   private static Method factory(Class<?> type) throws NoSuchMethodException {
@@ -252,7 +254,7 @@ final class ArgConversion {
   private static IllegalArgumentException mustBe(
       Type type, Value value, @Nullable Throwable cause) {
     return new IllegalArgumentException(
-        "must be " + describe(type) + ", but was " + value.describe(), cause);
+        TypeWords.MUST_BE + describe(type) + ", but was " + value.describe(), cause);
   }
 
   static String describe(Type type) {
@@ -265,7 +267,7 @@ final class ArgConversion {
           + describe(inner).replaceFirst("^an? (\\w+)$", "$1s").replaceFirst("^an? ", "");
     }
     return switch (type) {
-      case Class<?> c when c == boolean.class || c == Boolean.class -> "true or false";
+      case Class<?> c when c == boolean.class || c == Boolean.class -> TypeWords.BOOLEAN;
       case Class<?> c when c == int.class || c == long.class -> "an integer";
       case Class<?> c when c == Integer.class || c == Long.class -> "an integer";
       case Class<?> c when c == BigDecimal.class -> "a number";
@@ -277,7 +279,7 @@ final class ArgConversion {
       case Class<?> c when c.isEnum() ->
           Stream.of(c.getEnumConstants())
               .map(constant -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT))
-              .collect(Collectors.joining(", ", "one of ", ""));
+              .collect(Collectors.joining(", ", TypeWords.ONE_OF, ""));
       case Class<?> c when ArgReader.isGroup(c) -> "a mapping";
       default -> "a string";
     };

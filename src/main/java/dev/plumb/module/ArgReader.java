@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.RecordComponents;
@@ -338,7 +339,7 @@ public final class ArgReader<S extends Record> {
     } catch (IllegalArgumentException e) {
       // A compact constructor checks conditions over several arguments: "must have src or content".
       throw new BadInputException(
-          "Invalid arguments", place, "The " + owner + " " + e.getMessage() + ".");
+          Unsupported.INVALID_ARGUMENTS, place, Unsupported.rejection(owner, e));
     } catch (BadInputException e) {
       throw new BadInputException(
           e.diagnostics().stream().map(problem -> problem.withPlace(place)).toList());
@@ -400,7 +401,7 @@ public final class ArgReader<S extends Record> {
       }
       default -> {
         problems.addError(
-            "Invalid arguments",
+            Unsupported.INVALID_ARGUMENTS,
             given.place(),
             "The " + owner + " takes a mapping of arguments, but was given " + given.kind() + ".");
         yield Value.map(Map.of());
@@ -446,9 +447,9 @@ public final class ArgReader<S extends Record> {
       problems.addAll(e.diagnostics());
     } catch (IllegalArgumentException e) {
       problems.addError(
-          "Invalid argument",
+          Unsupported.INVALID_ARGUMENT,
           raw.place(),
-          "The argument \"%s\" %s.".formatted(arg.name(), e.getMessage()));
+          Unsupported.rejection("argument \"" + arg.name() + "\"", e));
     }
     return null;
   }

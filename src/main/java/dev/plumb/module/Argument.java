@@ -7,6 +7,8 @@ import static dev.plumb.module.ArgConversion.text;
 
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.TypeWords;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileOrUrl;
@@ -200,7 +202,7 @@ public final class Argument {
 
   /** The accepted values, in words: {@code list of text}, {@code one of present, absent}. */
   public String typeDescription() {
-    return choices.isEmpty() ? describe(type) : "one of " + String.join(", ", choices);
+    return choices.isEmpty() ? describe(type) : TypeWords.ONE_OF + String.join(", ", choices);
   }
 
   /** Whether it receives every argument without a matching name. */
@@ -324,7 +326,7 @@ public final class Argument {
     }
     if (type == ArgContext.WithDirectories.class) {
       if (text(value).startsWith("rsync://")) {
-        throw new IllegalArgumentException("does not support the URL of an rsync daemon");
+        throw Unsupported.limit("the URL of an rsync daemon");
       }
       return context.sourceWithDirectories(text(value), arg.ignoreFile(), raw.place());
     }
@@ -361,7 +363,7 @@ public final class Argument {
     }
     if (!choices.isEmpty() && !choices.contains(text(value))) {
       throw new IllegalArgumentException(
-          "must be " + typeDescription() + ", but was \"" + text(value) + "\"");
+          TypeWords.MUST_BE + typeDescription() + ", but was \"" + text(value) + "\"");
     }
     if (from == Arg.Source.HOST_PATH) {
       return convert(type, HostPaths.withHome(value, context));

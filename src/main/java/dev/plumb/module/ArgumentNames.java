@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.Value;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ final class ArgumentNames {
         Optional<String> meant = DidYouMean.nearest(key, byName.keySet());
         meant.map(byName::get).ifPresent(misspelled::add);
         problems.addError(
-            "Unknown argument",
+            Unsupported.UNKNOWN_ARGUMENT,
             entries.keyPlace(key),
             "The %s has no argument \"%s\". Valid arguments: %s.%s"
                 .formatted(

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.PastedSpaces;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ public final class KeyValueArgs {
       problems.add(PastedSpaces.problem(text.text().charAt(end), text.place()));
     } else if (!text.text().substring(Math.min(end, text.text().length())).isBlank()) {
       problems.addError(
-          "Invalid arguments",
+          Unsupported.INVALID_ARGUMENTS,
           text.place(),
           "The arguments must be a mapping or pairs such as \"path=/srv mode=0755\", but were \"%s\"."
               .formatted(text.text()));

@@ -1,5 +1,6 @@
 package dev.plumb.report;
 
+import dev.plumb.engine.event.DiffNote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -69,7 +70,7 @@ record Shortening(int most, boolean keepsNames) {
     Predicate<String> isName =
         line ->
             changes.contains(line)
-                || line.startsWith("(no lines of ")
+                || DiffNote.namesFile(line)
                 || (line.startsWith("+++ ") && line.endsWith(" (after)"));
     List<String> names = lines.stream().filter(isName).toList();
     long room = most - length(names);

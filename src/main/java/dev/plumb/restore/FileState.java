@@ -1,5 +1,6 @@
 package dev.plumb.restore;
 
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.value.FileMode;
 
 /**
@@ -58,7 +59,7 @@ public record FileState(int mode, String owner, String content, String extended,
 
   public String type() {
     return switch (mode & 0170000) {
-      case 0 -> "absent";
+      case 0 -> ChangeWords.ABSENT;
       case 0100000 -> "file";
       case 0040000 -> "directory";
       case 0120000 -> "link";

@@ -1,6 +1,7 @@
 package dev.plumb.restore;
 
 import dev.plumb.change.Change;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -38,8 +39,8 @@ final class OddPaths {
                     desired,
                     Change.of(
                         "state",
-                        now.isAbsent() ? "absent" : "present",
-                        desired.isAbsent() ? "absent" : "present",
+                        now.isAbsent() ? ChangeWords.ABSENT : "present",
+                        desired.isAbsent() ? ChangeWords.ABSENT : "present",
                         step(desired))));
   }
 

@@ -5,6 +5,7 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Findings;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -93,7 +94,7 @@ public final class PathThings {
                               : ""));
               return new Restorer.Found(
                   now,
-                  Plan.converge("state", file.entry().describe(), "absent", step),
+                  Plan.converge("state", file.entry().describe(), ChangeWords.ABSENT, step),
                   FormerFile.scope(path));
             });
   }

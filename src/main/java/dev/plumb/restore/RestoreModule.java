@@ -8,6 +8,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.SharesState;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.state.Probe;
@@ -33,20 +34,23 @@ public record RestoreModule(ModuleRegistry modules)
       if (!effects.areKnown()) {
         return;
       }
-      boolean stops = effects.sets("running", "no");
+      boolean stops = effects.sets(ChangeWords.RUNNING, ChangeWords.NO);
       effects.addIf(stops, HostEffect.Kind.STOP, item.describe());
-      effects.addIf(effects.sets("enabled", "no"), HostEffect.Kind.DISABLE, item.describe());
       effects.addIf(
-          effects.has(change -> change.described().after().equals("restarted")),
+          effects.sets(ChangeWords.ENABLED, ChangeWords.NO),
+          HostEffect.Kind.DISABLE,
+          item.describe());
+      effects.addIf(
+          effects.has(change -> change.described().after().equals(ChangeWords.RESTARTED)),
           HostEffect.Kind.RESTART,
           item.describe());
       effects.removesIf(
-          effects.has(change -> change.after().equals("absent"))
-              || effects.sets("member", "no")
+          effects.has(change -> change.after().equals(ChangeWords.ABSENT))
+              || effects.sets(ChangeWords.MEMBER, ChangeWords.NO)
               || (item instanceof Restoration.OfThing(_, Thing desired)
                   && desired.isAbsent()
                   && !stops
-                  && !effects.has("enabled")),
+                  && !effects.has(ChangeWords.ENABLED)),
           item.describe());
       effects.addIf(
           item instanceof Restoration.OfThing(Thing left, Thing desired)

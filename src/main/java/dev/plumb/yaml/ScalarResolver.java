@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -125,8 +126,9 @@ final class ScalarResolver {
     return Diagnostic.error(
         "Unknown tag",
         place,
-        "plumb does not support the tag \"%s\". Supported tags: !vault, !unsafe, !!str, !!int, !!float, !!bool and !!null. Quote the value if it is text that begins with \"!\"."
-            .formatted(shown));
+        Unsupported.byPlumb(
+            "the tag \"%s\". Supported tags: !vault, !unsafe, !!str, !!int, !!float, !!bool and !!null. Quote the value if it is text that begins with \"!\"."
+                .formatted(shown)));
   }
 
   private Value reportTagMismatch(String tag, Place place) {

@@ -3,6 +3,7 @@ package dev.plumb.builtin.archive;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileProblems;
@@ -104,8 +105,7 @@ public final class UnarchiveModule
         }
       }
       if (labels.attributes().isPresent()) {
-        throw new IllegalArgumentException(
-            "does not support \"attributes\"; set them with the module file");
+        throw Unsupported.limit("\"attributes\"; set them with the module file");
       }
     }
 

@@ -2,6 +2,7 @@ package dev.plumb.builtin.control;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.json.JsonReader;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.internal.SpecifiedType;
@@ -207,6 +208,7 @@ final class ArgumentSpecValidator {
   private void addProblem(String name, Value value, String must) {
     invalid.add("\"%s\" %s".formatted(name, must));
     Place place = value.place();
-    problems.addError("Invalid argument", place, "%s: \"%s\" %s.".formatted(subject, name, must));
+    problems.addError(
+        Unsupported.INVALID_ARGUMENT, place, "%s: \"%s\" %s.".formatted(subject, name, must));
   }
 }

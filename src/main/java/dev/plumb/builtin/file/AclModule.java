@@ -2,6 +2,7 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileProblems;
@@ -86,8 +87,7 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
 
     Spec {
       if (useNfsv4Acls) {
-        throw new IllegalArgumentException(
-            "does not support \"use_nfsv4_acls\"; run nfs4_setfacl with command");
+        throw Unsupported.limit("\"use_nfsv4_acls\"; run nfs4_setfacl with command");
       }
       if (state == State.QUERY && recursive) {
         throw new IllegalArgumentException("must not have \"recursive\" with the state query");

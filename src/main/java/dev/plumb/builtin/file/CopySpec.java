@@ -1,6 +1,7 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.host.files.CopiedPermissions;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.FileLabels;
@@ -99,8 +100,8 @@ record CopySpec(
     if (!labels.isUnspecified()
         && !dependsOnHost
         && src.orElse(null) instanceof FileSource.Folder) {
-      throw new IllegalArgumentException(
-          "does not support an SELinux context or attributes for a directory; add a"
+      throw Unsupported.limit(
+          "an SELinux context or attributes for a directory; add a"
               + " task \"file\" with \"recurse: true\"");
     }
     if (content.isPresent() && dest.folder()) {

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.LabelledModule;
@@ -99,7 +100,7 @@ record FileSpec(
       throw new IllegalArgumentException("takes \"recurse\" only with state directory");
     }
     if (recurse && labels.attributes().isPresent()) {
-      throw new IllegalArgumentException("does not support \"attributes\" with \"recurse\"");
+      throw Unsupported.limit("\"attributes\" with \"recurse\"");
     }
     if (state.filter(s -> s == State.ABSENT).isPresent()) {
       labels = FileLabels.NONE;

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.BoundedRegex;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -127,7 +128,6 @@ record RsyncRule(char kind, boolean isAnchored, Pattern pattern) {
   }
 
   private static IllegalArgumentException unsupported(String kind, String text, String origin) {
-    return new IllegalArgumentException(
-        "does not support the %s \"%s\" in %s".formatted(kind, text, origin));
+    return Unsupported.limit("the %s \"%s\" in %s".formatted(kind, text, origin));
   }
 }

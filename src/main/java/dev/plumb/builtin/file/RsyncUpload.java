@@ -6,6 +6,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TargetFile;
@@ -82,8 +83,7 @@ final class RsyncUpload {
         if (entry instanceof FileTree.Entry.File file
             && ("/" + file.path()).endsWith("/" + RsyncFilter.FILE)) {
           if (!(file.content() instanceof Content.Inline(Bytes bytes))) {
-            throw new IllegalArgumentException(
-                "does not support a filter file as large as " + file.path());
+            throw Unsupported.limit("a filter file as large as " + file.path());
           }
           texts.put(file.path(), bytes.text());
         }

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.CopiedPermissions;
 import dev.plumb.host.files.Destination;
@@ -103,8 +104,8 @@ public final class SynchronizeModule
           src = new ArgContext.WithDirectories(src.src(), modes, src.filesAbove());
         }
         if (mode == Mode.PULL) {
-          throw new IllegalArgumentException(
-              "does not support a pull to the control machine; use \"fetch\", or name the receiving host in \"delegate_to\"");
+          throw Unsupported.limit(
+              "a pull to the control machine; use \"fetch\", or name the receiving host in \"delegate_to\"");
         }
       }
     }

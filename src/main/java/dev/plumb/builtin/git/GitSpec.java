@@ -1,5 +1,6 @@
 package dev.plumb.builtin.git;
 
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -97,8 +98,7 @@ record GitSpec(
 
   GitSpec {
     if (archive.filter(file -> !file.name().matches(".*\\.(zip|tar|tar\\.gz|tgz)")).isPresent()) {
-      throw new IllegalArgumentException(
-          "does not support this \"archive\"; its name must end with .zip, .tar, .tar.gz or .tgz");
+      throw Unsupported.limit("this \"archive\"; its name must end with .zip, .tar, .tar.gz or .tgz");
     }
     if (bare && (separateGitDir.isPresent() || archive.isPresent() || verifyCommit)) {
       throw new IllegalArgumentException(

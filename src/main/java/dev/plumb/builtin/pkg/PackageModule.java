@@ -1,5 +1,6 @@
 package dev.plumb.builtin.pkg;
 
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
@@ -163,8 +164,7 @@ public final class PackageModule
       for (String one : name.orElse(List.of())) {
         boolean isGroup = one.matches("@\\w[\\w .+-]*") && state != State.LATEST;
         if (!isGroup && one.startsWith("@")) {
-          throw new IllegalArgumentException(
-              "does not support module streams, or groups with state latest, but was given \"%s\""
+          throw Unsupported.limit("module streams, or groups with state latest, but was given \"%s\""
                   .formatted(one));
         }
         if (!isGroup && !one.matches("[^-@\\s,][^\\s,]*( (=|[<>]=?) [^\\s,]+)?")) {

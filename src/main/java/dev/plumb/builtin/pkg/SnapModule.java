@@ -2,6 +2,7 @@ package dev.plumb.builtin.pkg;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.json.JsonReader;
 import dev.plumb.module.Arg;
@@ -61,8 +62,8 @@ public final class SnapModule implements TaskModule<SnapModule.Spec, SnapModule.
     Spec {
       channel = channel.filter(text -> !text.isEmpty());
       if (name.stream().anyMatch(snap -> !snap.matches("[a-z0-9][a-z0-9_-]*"))) {
-        throw new IllegalArgumentException(
-            "does not support anything but names of snaps in \"name\"; install a file with the module command");
+        throw Unsupported.limit(
+            "anything but names of snaps in \"name\"; install a file with the module command");
       }
       if (options.stream().anyMatch(option -> !option.matches("(?s)([\\w-]+:)?\\w[\\w.-]*=.*"))) {
         throw new IllegalArgumentException(

@@ -7,6 +7,7 @@ import dev.plumb.host.init.InitSystem;
 import dev.plumb.host.systemd.UnitState;
 import dev.plumb.host.systemd.UnitState.InitScript;
 import dev.plumb.host.text.QuotedWords;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -109,7 +110,7 @@ final class InitScripts {
       List<Step> steps = found.init().setEnabled(name(spec), spec.runlevel(), enabled);
       changes.add(
           Change.of(
-              "enabled",
+              ChangeWords.ENABLED,
               ServicePlanner.yesNo(!enabled),
               ServicePlanner.yesNo(enabled),
               steps.toArray(Step[]::new)));

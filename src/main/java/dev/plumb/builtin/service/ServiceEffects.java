@@ -2,6 +2,7 @@ package dev.plumb.builtin.service;
 
 import dev.plumb.builtin.service.ServiceSpec.State;
 import dev.plumb.effect.HostEffect.Kind;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.StatedEffects;
 
 /** What the changes of {@code service} interrupt. */
@@ -20,16 +21,17 @@ final class ServiceEffects {
         state == State.RESTARTED
             || (state != State.STOPPED
                 && !spec.restartWhenNewer().isEmpty()
-                && effects.has("up to date")),
+                && effects.has(ChangeWords.UP_TO_DATE)),
         Kind.RESTART,
         unit);
     effects.addIf(
         state == State.RELOADED && effects.has(change -> change.after().equals("reloaded")),
         Kind.RELOAD,
         unit);
-    effects.addIf(state == State.STOPPED && effects.has("running", "state"), Kind.STOP, unit);
     effects.addIf(
-        (!spec.enabled().orElse(true) && effects.has("enabled"))
+        state == State.STOPPED && effects.has(ChangeWords.RUNNING, "state"), Kind.STOP, unit);
+    effects.addIf(
+        (!spec.enabled().orElse(true) && effects.has(ChangeWords.ENABLED))
             || (spec.masked().orElse(false) && effects.has("masked")),
         Kind.DISABLE,
         unit);

@@ -4,11 +4,13 @@ import dev.plumb.builtin.service.ServiceSpec.State;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.host.systemd.ActiveState;
 import dev.plumb.host.systemd.LoadState;
 import dev.plumb.host.systemd.UnitFileState;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.host.systemd.UnitState;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import java.time.Duration;
@@ -24,9 +26,12 @@ final class ServicePlanner {
   /** systemd's own limit for a start is 90 s; a unit with a longer one fails late. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(100);
 
-  private static final ShellScript LAUNCH = ShellScript.of(ServicePlanner.class, "unit-launch.sh");
+  private static final ShellScript LAUNCH =
+      ShellScript.of(ServicePlanner.class, "unit-launch.sh")
+          .with("LOG_HEADING", LogHeading.END_OF_LOG.text());
   private static final ShellScript REQUEST =
-      ShellScript.of(ServicePlanner.class, "unit-request.sh");
+      ShellScript.of(ServicePlanner.class, "unit-request.sh")
+          .with("LOG_HEADING", LogHeading.END_OF_LOG.text());
   private static final ShellScript ENABLE = ShellScript.of(ServicePlanner.class, "unit-enable.sh");
 
   private final ServiceSpec spec;
@@ -158,14 +163,15 @@ final class ServicePlanner {
     if (found.file().masked()) {
       // What the mask hides cannot be seen; both verbs do nothing when all is as asked.
       if (!masked) {
-        changes.add(Change.of("enabled", "masked", yesNo(wanted), systemctl(enabling(wanted))));
+        changes.add(
+            Change.of(ChangeWords.ENABLED, "masked", yesNo(wanted), systemctl(enabling(wanted))));
       }
     } else if (found.file() == UnitFileState.ENABLED_RUNTIME && !wanted) {
       changes.add(
           Change.of(
-              "enabled",
+              ChangeWords.ENABLED,
               "until the next boot",
-              "no",
+              ChangeWords.NO,
               new Step.Run(spec.scope().systemctl("disable", "--runtime", "--", unit.value()))));
     } else if (found.file().enabled().filter(is -> is != wanted).isPresent()) {
       changes.add(flip("enabled", !wanted, enabling(wanted)));
@@ -177,8 +183,8 @@ final class ServicePlanner {
     if (restartIsDue() && spec.state().filter(s -> s != State.STARTED).isEmpty()) {
       String why = "started before " + found.changedSinceStart().get() + " changed";
       changes.add(
-          Change.of("up to date", why, "yes", launch("restart"))
-              .describedAs("process", why, "restarted"));
+          Change.of(ChangeWords.UP_TO_DATE, why, ChangeWords.YES, launch("restart"))
+              .describedAs("process", why, ChangeWords.RESTARTED));
       return Optional.empty();
     }
     if (spec.state().isEmpty()) {
@@ -192,18 +198,19 @@ final class ServicePlanner {
         switch (found.active()) {
           case INACTIVE, FAILED -> {}
           case ACTIVE, RELOADING, REFRESHING, ACTIVATING, DEACTIVATING, MAINTENANCE ->
-              changes.add(Change.of("running", activeWord(), "no", systemctl("stop")));
+              changes.add(
+                  Change.of(ChangeWords.RUNNING, activeWord(), ChangeWords.NO, systemctl("stop")));
         }
       }
       case RESTARTED -> {
-        changes.add(Change.of("running", activeWord(), "restarted", restart()));
+        changes.add(Change.of(ChangeWords.RUNNING, activeWord(), ChangeWords.RESTARTED, restart()));
         isAction = true;
       }
       case RELOADED -> {
         changes.add(
             found.active().running()
-                ? Change.of("running", activeWord(), "reloaded", launch("reload"))
-                : Change.of("running", activeWord(), "yes", restart()));
+                ? Change.of(ChangeWords.RUNNING, activeWord(), "reloaded", launch("reload"))
+                : Change.of(ChangeWords.RUNNING, activeWord(), ChangeWords.YES, restart()));
         isAction = true;
       }
     }
@@ -225,10 +232,10 @@ final class ServicePlanner {
         if (changes.isEmpty()) {
           return Optional.of(new Plan.Waiting<>(up, startTimedOut()));
         }
-        changes.add(Change.of("running", activeWord(), "yes", up));
+        changes.add(Change.of(ChangeWords.RUNNING, activeWord(), ChangeWords.YES, up));
       }
       case INACTIVE, FAILED, DEACTIVATING, MAINTENANCE -> {
-        changes.add(Change.of("running", activeWord(), "yes", start()));
+        changes.add(Change.of(ChangeWords.RUNNING, activeWord(), ChangeWords.YES, start()));
         // Nothing stays running that a probe could find.
         isAction = found.runsOnce();
       }

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.service;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
@@ -134,8 +135,7 @@ record ServiceSpec(
     if (AnsibleRule.NAMED_MANAGER.appliesTo(language)
         && use.orElse("")
             .matches("(.*\\.)?(runit|svc|nosh|monit|launchd|openwrt_init|supervisorctl)")) {
-      throw new IllegalArgumentException(
-          "does not support \"use: %s\"; use that module instead".formatted(use.orElseThrow()));
+      throw Unsupported.limit("\"use: %s\"; use that module instead".formatted(use.orElseThrow()));
     }
     // Roles compute daemon_reload, so it can be false.
     if (name.isEmpty()

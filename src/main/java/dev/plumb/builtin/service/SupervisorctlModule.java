@@ -10,6 +10,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -225,7 +226,7 @@ public final class SupervisorctlModule
                 Change.of(
                     "program",
                     describe(found),
-                    "restarted",
+                    ChangeWords.RESTARTED,
                     new Step.Run(spec.command("update")),
                     step(spec, "restart", programs))),
             Plan.CheckVerdict.CHANGES);

@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.restore.Restorer;
@@ -48,9 +49,9 @@ final class Memberships {
     boolean joins = !desired.isAbsent();
     Change change =
         Change.of(
-            "member",
-            joins ? "no" : "yes",
-            joins ? "yes" : "no",
+            ChangeWords.MEMBER,
+            joins ? ChangeWords.NO : ChangeWords.YES,
+            joins ? ChangeWords.YES : ChangeWords.NO,
             new CommandBuilder("gpasswd")
                 .add(joins ? "-a" : "-d", user, "--", group)
                 .uninterruptedStep());

@@ -5,6 +5,7 @@ import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.template.Functions;
 import dev.plumb.language.template.function.ExpressionFunction;
 import dev.plumb.module.Argument;
@@ -196,7 +197,7 @@ public final class DocCommand implements Subcommand<Optional<String>> {
         .orElseThrow(
             () ->
                 new BadInputException(
-                    "Unknown module",
+                    Unsupported.UNKNOWN_MODULE,
                     "There is no module, keyword or function \"%s\". plumb doc lists all of them.%s"
                         .formatted(
                             name,

@@ -5,6 +5,7 @@ import static dev.plumb.value.Value.object;
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.run.RunModules;
+import dev.plumb.diagnostic.TypeWords;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.Argument;
 import dev.plumb.module.PlumbModule;
@@ -158,11 +159,11 @@ public final class SchemaCommand implements Subcommand<Boolean> {
   /** Rejects only values that are certainly invalid: every value can be a template. */
   private static Value.Entries type(String takes) {
     Value template = object("type", "string", "pattern", "\\$\\{");
-    if (takes.startsWith("one of ")) {
-      String[] words = takes.substring("one of ".length()).split(", ");
+    if (takes.startsWith(TypeWords.ONE_OF)) {
+      String[] words = takes.substring(TypeWords.ONE_OF.length()).split(", ");
       return anyOf(object("enum", List.of(words)), template);
     }
-    if (takes.equals("true or false")) {
+    if (takes.equals(TypeWords.BOOLEAN)) {
       Value words = object("enum", List.of("yes", "no", "true", "false"));
       return anyOf(object("type", "boolean"), words, template);
     }

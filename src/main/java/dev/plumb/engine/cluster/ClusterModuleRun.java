@@ -22,6 +22,7 @@ import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.ConcurrentSteps;
 import dev.plumb.module.internal.ProbesFurther;
 import dev.plumb.module.internal.RunsDaemon;
@@ -48,10 +49,6 @@ import java.util.function.BooleanSupplier;
  * the state that the round before expects; an apply carries each round out and probes again.
  */
 final class ClusterModuleRun<S extends Record, T> {
-
-  /** The properties of a daemon that is down. Setting them takes nothing away from a host. */
-  private static final Set<String> STARTS =
-      Set.of("enabled", "running", "answering", "serving", "healthy");
 
   private final ClusterModule<S, T> module;
   private final SortedMap<HostName, S> specs;
@@ -210,7 +207,7 @@ final class ClusterModuleRun<S extends Record, T> {
         }
         case ClusterPlan.Needed<T>(List<HostChange> needed, Map<HostName, T> _) -> {
           if (onlyStarts
-              && !needed.stream().map(HostChange::change).allMatch(ClusterModuleRun::starts)) {
+              && !needed.stream().map(HostChange::change).allMatch(ChangeWords::startsDaemon)) {
             return progress.failedWithIsolated();
           }
           Optional<Diagnostic> rejection = rejection(needed);
@@ -255,10 +252,6 @@ final class ClusterModuleRun<S extends Record, T> {
       }
     }
     return next instanceof Next.Done done ? done.outcomes() : progress.inSync();
-  }
-
-  private static boolean starts(Change change) {
-    return STARTS.contains(change.property()) && change.after().equals("yes");
   }
 
   private SortedMap<HostName, Diagnostic> obstacles() {

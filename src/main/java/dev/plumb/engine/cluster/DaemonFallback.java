@@ -1,5 +1,6 @@
 package dev.plumb.engine.cluster;
 
+import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.change.Change;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
@@ -294,12 +295,12 @@ final class DaemonFallback<S extends Record, T> {
     String unit = daemon.unit();
     int status = result.map(Exec.Exited::status).orElse(-1);
     String log = result.map(exited -> exited.err().strip()).orElse("");
-    String reason = log.isEmpty() ? "" : "Its journal has:\n" + log.indent(4);
+    String reason = log.isEmpty() ? "" : LogHeading.PART_OF_JOURNAL.text() + "\n" + log.indent(4);
     String detail = outcome.problem().map(problem -> problem.detail() + "\n").orElse("");
     Optional<Diagnostic> explained;
     if (status == NO_COPY || status == SAME_FILES) {
       String more =
-          (detail.contains("Its journal") ? "" : reason)
+          (LogHeading.quotesJournal(detail) ? "" : reason)
               + (status == NO_COPY
                   ? "The host has no former files of %s to return to.".formatted(unit)
                   : "");

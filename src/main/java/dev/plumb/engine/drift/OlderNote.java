@@ -3,6 +3,7 @@ package dev.plumb.engine.drift;
 import dev.plumb.change.Change;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
@@ -83,7 +84,7 @@ record OlderNote(SortedMap<String, String> declared, SortedMap<String, String> m
       boolean playbookMoved = !last.equals(digest(change.after()));
       boolean hostMoved =
           !last.equals(digest(change.before()))
-              && (!ANY_VALUE.contains(last) || change.before().equals("absent"));
+              && (!ANY_VALUE.contains(last) || change.before().equals(ChangeWords.ABSENT));
       return playbookMoved ? hostMoved ? Origin.BOTH : Origin.PENDING : Origin.DRIFT;
     }
     return declaresSame(property, now) ? Origin.DRIFT : Origin.PENDING;

@@ -1,5 +1,6 @@
 package dev.plumb.engine.leftover;
 
+import dev.plumb.engine.event.ReasonWording;
 import java.util.EnumSet;
 
 /** The reasons for which a prune keeps a thing. The manual's table is generated from them. */
@@ -7,7 +8,7 @@ public enum KeepRule {
   ONLY_BY_NAME(
       Strength.DOUBT,
       true,
-      "it goes only by name",
+      ReasonWording.ONLY_BY_NAME.format(),
       "It is an account, a group, a group membership, a package, or an undeclared configuration file of sshd. A prune never removes these unless you name them.",
       "Name it with `--also`. An undo can bring back a membership or a file, but no account, group or package."),
   TASK_NOT_RUN(
@@ -55,13 +56,13 @@ public enum KeepRule {
   OTHER_HOLDER(
       Strength.DOUBT,
       false,
-      "it is held by %s",
+      ReasonWording.HELD.format(),
       "Another playbook of the project declared it when that playbook was last applied. For a resource that grants access, the same holds for another inventory.",
       "Apply that playbook or inventory, so that the host learns whether it still declares the resource."),
   FORMER_HOLDER(
       Strength.DOUBT,
       true,
-      "it is held by %s",
+      ReasonWording.HELD.format(),
       "It was applied before you renamed the playbook, host, inventory or project.",
       "[Move it to the new name](#renames), or name it with `--also`."),
   OLDER_PLUMB(
@@ -115,7 +116,7 @@ public enum KeepRule {
   TOGETHER(
       Strength.FIRM,
       false,
-      "it goes only together with %s",
+      ReasonWording.ONLY_TOGETHER.format(),
       "Another leftover stays and needs it. A unit needs its file and its program, an instance its unit template, a timer its service, a link its target, and a line its file.",
       "Look up why the other leftover stays, and resolve that."),
   UNIT_FILE_STAYS(

@@ -8,6 +8,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.RecordComponents;
@@ -35,7 +36,7 @@ import java.util.TreeMap;
 @SuppressWarnings("deprecation") // The traits that footprints replace.
 final class GuessedFootprint {
 
-  private static final String ABSENT = "absent";
+  private static final String ABSENT = ChangeWords.ABSENT;
 
   /** Common arguments that declare no state. */
   private static final Set<String> OPTIONS =

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.engine.vars.ConnectionRules;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.language.dialect.AnsibleRule;
@@ -174,7 +175,7 @@ public final class StaticChecks {
     problems.addAll(task.inherited().defects());
     if (!problems.hasErrors() && modules.find(task.module()).isEmpty()) {
       problems.addError(
-          "Unknown module",
+          Unsupported.UNKNOWN_MODULE,
           task.location().module(),
           "There is no module \"%s\".%s\nTo see all modules, run:\n    plumb doc"
               .formatted(task.module(), DidYouMean.suggestion(task.module(), modules.names())));

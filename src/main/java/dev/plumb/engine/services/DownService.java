@@ -1,5 +1,6 @@
 package dev.plumb.engine.services;
 
+import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Outage;
@@ -165,7 +166,7 @@ public final class DownService {
     if (hasHiddenContent) {
       return "\nIts log is hidden, because it may quote what a task with no_log has written.";
     }
-    return "\nIts log ends with:"
+    return "\n" + LogHeading.END_OF_LOG.text()
         + indented(
             mask.apply(log)
                 .lines()

@@ -7,6 +7,7 @@ import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.HiddenFiles;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.module.PathUse;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.ShowsLines.Fragment;
 import dev.plumb.module.internal.ShowsLines.Hints;
 import dev.plumb.module.internal.ShowsLines.Lines;
@@ -230,7 +231,9 @@ public final class FileTextLoader {
     return unlessPrivate(
         file.path(),
         ofWritten(
-            file.path(), file.after(), hasDigests(change) && change.before().equals("absent")),
+            file.path(),
+            file.after(),
+            hasDigests(change) && change.before().equals(ChangeWords.ABSENT)),
         file.after() instanceof Content.Inline ? this::whyPrivateText : privacyOf(file.path()));
   }
 

@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.change.TextDiff;
+import dev.plumb.engine.event.DiffNote;
 import dev.plumb.engine.session.ShownFile;
 import dev.plumb.module.internal.ShowsLines.Hints;
 import dev.plumb.value.Bytes;
@@ -42,8 +43,7 @@ final class DiffLines {
   }
 
   private List<String> none(String subject, String why) {
-    return List.of(
-        oneLine("(no lines" + (subject.isEmpty() ? "" : " of " + subject) + ": " + why + ")"));
+    return List.of(oneLine(DiffNote.of(subject, why)));
   }
 
   /** The name of a file must not add lines to a diff. */

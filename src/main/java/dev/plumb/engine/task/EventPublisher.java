@@ -1,5 +1,7 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.diagnostic.LogHeading;
+import java.util.stream.Stream;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.diagnostic.Diagnostic;
@@ -62,8 +64,8 @@ public final class EventPublisher {
 
   /** The heading of a log in an error, or a failed command that may print one. */
   private static final Pattern LOG =
-      Pattern.compile(
-          "Its (?:log|journal) (?:ends with|has):|\\b(?:systemctl|journalctl|(?:docker|podman|compose) logs)\\b");
+      Pattern.compile(Stream.of(LogHeading.values()).map(heading -> Pattern.quote(heading.text())).collect(Collectors.joining("|"))
+ + "|\\b(?:systemctl|journalctl|(?:docker|podman|compose) logs)\\b");
 
   private static final Pattern INDENTED = Pattern.compile("(?s)\\n .*?(?=\\n\\S|\\z)");
 

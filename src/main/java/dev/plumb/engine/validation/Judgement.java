@@ -1,5 +1,6 @@
 package dev.plumb.engine.validation;
 
+import dev.plumb.engine.event.ReasonWording;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.engine.validation.ViewEntry.Edit;
 import dev.plumb.engine.validation.ViewEntry.Gap;
@@ -192,12 +193,12 @@ final class Judgement {
       return Optional.of(output.isEmpty() ? "the program is not installed" : output);
     }
     if (rejects && (ISOLATION.matcher(output).find() || asksLiveState(validator))) {
-      return Optional.of("it may need a daemon, an address or more space than the view has");
+      return Optional.of(ReasonWording.ISOLATED.of());
     }
     return view.omitted().stream()
         .filter(point -> reads(validator, point) || (rejects && names(output, point)))
         .findFirst()
-        .map(point -> "the view lacks the file system at " + point);
+        .map(ReasonWording.LACKS_FILE_SYSTEM::of);
   }
 
   /** Returns whether a gap can turn either verdict into the other. */

@@ -1,5 +1,6 @@
 package dev.plumb.engine.validation;
 
+import dev.plumb.engine.event.ReasonWording;
 import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.validation.ViewEntry.Source;
@@ -70,10 +71,7 @@ final class RestartedFiles {
               verdicts.putIfAbsent(
                   file.path(),
                   ValidatorVerdict.notValidated(
-                      file.source(),
-                      file.path(),
-                      "no validator reads it, and %s restarts or reloads with it"
-                          .formatted(service)));
+                      file.source(), file.path(), ReasonWording.NO_VALIDATOR.of(service)));
             }
           });
     }

@@ -1,5 +1,6 @@
 package dev.plumb.engine.validation;
 
+import dev.plumb.engine.event.ReasonWording;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -59,8 +60,8 @@ public sealed interface ViewEntry {
 
     String describe() {
       return source.hidden() || name.isEmpty()
-          ? "the view lacks the changes of the task \"%s\"".formatted(source.name())
-          : "the view lacks what the task \"%s\" does to %s".formatted(source.name(), name);
+          ? ReasonWording.LACKS_TASK.of(source.name())
+          : ReasonWording.LACKS_THING.of(source.name(), name);
     }
   }
 

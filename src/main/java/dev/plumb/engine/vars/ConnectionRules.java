@@ -3,6 +3,7 @@ package dev.plumb.engine.vars;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.remote.ssh.SshArguments;
 import dev.plumb.value.Value;
@@ -46,8 +47,8 @@ public final class ConnectionRules {
           : Optional.of(
               invalid(
                   value,
-                  "plumb does not support this value of \"%s\"%s. %s"
-                      .formatted(name, shown, instead)));
+                  Unsupported.byPlumb(
+                      "this value of \"%s\"%s. %s".formatted(name, shown, instead))));
     }
   }
 

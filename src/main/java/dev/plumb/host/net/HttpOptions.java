@@ -1,5 +1,6 @@
 package dev.plumb.host.net;
 
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +54,8 @@ public record HttpOptions(
     for (String name : unredirectedHeaders) {
       if (!name.matches("(?i)authorization|cookie")
           && headers.keySet().stream().anyMatch(name::equalsIgnoreCase)) {
-        throw new IllegalArgumentException(
-            "does not support other headers than Authorization and Cookie in \"unredirected_headers\", which has "
+        throw Unsupported.limit(
+            "other headers than Authorization and Cookie in \"unredirected_headers\", which has "
                 + name);
       }
     }

@@ -30,10 +30,14 @@ public record RollingMember<T>(
     Step.Await serving,
     T expected) {
 
+  // The reasons with this property or new value are shown as a restart of the process.
+  static final String UP_TO_DATE = "up to date";
+  static final String AS_DECLARED = "as declared";
+
   /** One property of the running daemon that is not as asked for. */
   public record RestartReason(String property, String before, String after) {
     public static RestartReason startedBefore(RemotePath changed) {
-      return new RestartReason("up to date", "started before " + changed + " changed", "yes");
+      return new RestartReason(UP_TO_DATE, "started before " + changed + " changed", "yes");
     }
 
     /** Returns the reason if the daemon accepts connections without answering them. */

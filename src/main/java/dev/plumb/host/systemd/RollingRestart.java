@@ -164,10 +164,10 @@ public record RollingRestart<T>(
     RollingMember.RestartReason due = member.restart().orElseThrow();
     Change change =
         Change.of(due.property(), due.before(), due.after(), steps.toArray(Step[]::new));
-    if (due.property().equals("up to date")) {
+    if (due.property().equals(RollingMember.UP_TO_DATE)) {
       return change.describedAs("process", due.before(), "restarted");
     }
-    return due.after().equals("as declared")
+    return due.after().equals(RollingMember.AS_DECLARED)
         ? change.describedAs("process", "started with other settings", "restarted")
         : change;
   }

@@ -1,5 +1,6 @@
 package dev.plumb.host.systemd;
 
+import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -21,7 +22,9 @@ import java.util.stream.Collectors;
 public record UnitJournal(UnitName unit, RemotePath data, String served, String damaged) {
 
   private static final ShellScript READ = ShellScript.of(UnitJournal.class, "journal-read.sh");
-  private static final ShellScript WAIT = ShellScript.of(UnitJournal.class, "journal-wait.sh");
+  private static final ShellScript WAIT =
+      ShellScript.of(UnitJournal.class, "journal-wait.sh")
+          .with("LOG_HEADING", LogHeading.END_OF_JOURNAL.text());
 
   /** The verdict, and the last lines without stack traces. */
   public record LastLines(boolean showsDamage, String lines) {
@@ -29,7 +32,9 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
 
     /** Returns the lines as the end of a message. */
     public String quoted() {
-      return lines.isBlank() ? "" : "\nIts journal ends with:\n" + lines.indent(4).stripTrailing();
+      return lines.isBlank()
+          ? ""
+          : "\n" + LogHeading.END_OF_JOURNAL.text() + "\n" + lines.indent(4).stripTrailing();
     }
   }
 

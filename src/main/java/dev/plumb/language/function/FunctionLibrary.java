@@ -1,6 +1,7 @@
 package dev.plumb.language.function;
 
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.function.JinjaPlugins.Kind;
 import dev.plumb.language.function.python.CallArgs;
 import dev.plumb.language.function.python.Py;
@@ -263,10 +264,9 @@ public final class FunctionLibrary {
 
   /** Returns the sentences about a name that nothing provides. */
   public static String unknown(Kind kind, String name, Optional<JinjaPlugins> plugins) {
-    return "There is no %s \"%s\".%s %s"
+    return "%s%s %s"
         .formatted(
-            kind.word(),
-            name,
+            Unsupported.noFunction(kind.word(), name),
             DidYouMean.suggestion(shortName(name), names(kind)),
             plugins.map(each -> each.missing(kind, name)).orElse(""))
         .strip();

@@ -2,6 +2,7 @@ package dev.plumb.language.template;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.function.FunctionLibrary;
 import dev.plumb.language.function.Globals;
 import dev.plumb.language.function.JinjaPlugins;
@@ -72,7 +73,7 @@ final class JinjaChecks {
           && plugins.filter(each -> each.mayHave(called.getKey(), called.getValue())).isEmpty()) {
         problems.add(
             Diagnostic.warning(
-                "Unknown " + called.getKey().word(),
+                Unsupported.unknownFunction(called.getKey().word()),
                 template.place(expression),
                 FunctionLibrary.unknown(called.getKey(), called.getValue(), plugins)));
       }

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.function.ControllerAccess;
 import dev.plumb.language.function.JinjaPlugins;
 import dev.plumb.value.ControlPaths;
@@ -251,7 +252,7 @@ public final class Templates {
     for (String option : args.map().keySet()) {
       if (JINJA_OPTION.matcher(option).matches()) {
         throw new BadInputException(
-            "Invalid argument",
+            Unsupported.INVALID_ARGUMENT,
             args.keyPlace(option),
             "\"%s\" is an option%s, but this template is FreeMarker. Remove it."
                 .formatted(option, ProblemKind.OF_JINJA));

@@ -93,7 +93,7 @@ public final class StatedEffects {
    */
   public void removesEach(String kind, List<String> declared) {
     (areKnown()
-            ? changes(change -> change.after().equals("absent")).map(Change::property)
+            ? changes(change -> change.after().equals(ChangeWords.ABSENT)).map(Change::property)
             : declared.stream())
         .forEach(name -> add(Kind.REMOVE, kind + " " + name));
   }

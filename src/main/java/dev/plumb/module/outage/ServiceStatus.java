@@ -39,6 +39,9 @@ public record ServiceStatus(
     Optional<Health> health,
     List<String> composeUp) {
 
+  private static final String CONTAINER_TITLE = "container ";
+  private static final String OF_USER = " of ";
+
   private static final long LONG_AGO = 1;
 
   public enum Kind {
@@ -160,11 +163,16 @@ public record ServiceStatus(
 
   /** Returns its name for people, which no other service has. */
   public String title() {
-    return kind == Kind.UNIT ? title(name, user) : "container " + name;
+    return kind == Kind.UNIT ? title(name, user) : CONTAINER_TITLE + name;
   }
 
   static String title(String unit, String user) {
-    return user.isEmpty() ? unit : unit + " of " + user;
+    return user.isEmpty() ? unit : unit + OF_USER + user;
+  }
+
+  /** Returns the name of the service with that {@link #title()}. */
+  public static String nameIn(String title) {
+    return title.replaceFirst("^" + CONTAINER_TITLE + "|" + OF_USER + "\\S+$", "");
   }
 
   boolean is(Trait trait) {

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
@@ -100,7 +101,7 @@ final class YamlInventoryReader {
   private void unknownKey(String group, String key, Place place) {
     String question = DidYouMean.suggestion(key, GROUP_KEYS);
     problems.addError(
-        "Unknown keyword",
+        Unsupported.UNKNOWN_KEYWORD,
         place,
         "A group has the keys hosts, children and vars, but \"%s\" has \"%s\".%s"
             .formatted(

@@ -3,6 +3,7 @@ package dev.plumb.remote.ssh;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -93,9 +94,9 @@ public final class SshArguments {
     return new BadInputException(
         "Unsupported ssh option",
         place,
-        "plumb does not support the ssh option \"%s\". It supports -o with the keywords of"
-                .formatted(word)
-            + " ssh_config that docs/connection-variables.md lists, and -4, -6, -A, -a, -C, -c, -F, -i,"
-            + " -J, -l, -m and -p.");
+        Unsupported.byPlumb(
+            "the ssh option \"%s\". It supports -o with the keywords of".formatted(word)
+                + " ssh_config that docs/connection-variables.md lists, and -4, -6, -A, -a, -C, -c, -F, -i,"
+                + " -J, -l, -m and -p."));
   }
 }

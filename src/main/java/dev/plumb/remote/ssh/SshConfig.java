@@ -3,6 +3,7 @@ package dev.plumb.remote.ssh;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -335,8 +336,13 @@ public final class SshConfig {
         throw new BadInputException(
             "Unsupported ssh option",
             match.place(),
-            "plumb cannot decide whether this block applies to \"%s\": it does not support the criterion \"%s\" of Match. Use host, originalhost, user, localuser or tagged."
-                .formatted(original, unsupported.getFirst()));
+            "plumb cannot decide whether this block applies to \"%s\": %s"
+                .formatted(
+                    original,
+                    Unsupported.by(
+                        "it",
+                        "the criterion \"%s\" of Match. Use host, originalhost, user, localuser or tagged."
+                            .formatted(unsupported.getFirst()))));
       }
       return matches;
     }

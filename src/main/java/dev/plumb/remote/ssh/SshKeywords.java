@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Unsupported;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -134,7 +135,7 @@ final class SshKeywords {
               ? Diagnostic.error(
                   "Unsupported ssh option",
                   directive.place(),
-                  "plumb does not support \"%s\". %s".formatted(text, refused.instead()))
+                  Unsupported.byPlumb("\"%s\". %s".formatted(text, refused.instead())))
               : Diagnostic.warning(
                   "Ssh option ignored",
                   directive.place(),

@@ -5,6 +5,7 @@ import dev.plumb.change.FileText;
 import dev.plumb.engine.session.HostText;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.PlacesContents.Placed;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.tool.adopt.CheckedHost.Call;
@@ -138,7 +139,7 @@ final class DriftedFile {
     if (!change.before().startsWith(DIGEST) && !change.before().equals(Change.UNKNOWN)) {
       throw new NotAdoptableException(
           "On the host it is %s. Edit the task at %s."
-              .formatted(change.before().equals("absent") ? "absent" : "a link", place));
+              .formatted(change.before().equals(ChangeWords.ABSENT) ? "absent" : "a link", place));
     }
     for (Call other : host.calls()) {
       if (!other.call().declaration().equals(call.call().declaration())

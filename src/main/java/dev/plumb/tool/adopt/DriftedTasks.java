@@ -5,6 +5,7 @@ import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.module.PathUse;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.PlacesContents;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.tool.adopt.CheckedHost.Call;
@@ -67,7 +68,7 @@ record DriftedTasks(SourceUsers users, WorkingTree tree, Secrets secrets, Select
     boolean isInDoubt =
         origin == Origin.NONE || (origin == Origin.PENDING && shown.lastApplied().isEmpty());
     if (!isNamed && origin != Origin.DRIFT && origin != Origin.BOTH) {
-      if (isInDoubt && isWholeFile && !change.before().equals("absent")) {
+      if (isInDoubt && isWholeFile && !change.before().equals(ChangeWords.ABSENT)) {
         notes.add(
             "%s differs, but no record shows that the host has changed. To adopt it, name it."
                 .formatted(thing));

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.DiffNote;
 import dev.plumb.engine.task.FileSecrets;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
@@ -245,12 +246,11 @@ public final class WorkingTree {
           String name = shown(path);
           if (encrypted.contains(path) || edit.isPrivate()) {
             lines.add(
-                "(no lines of %s: %s)"
-                    .formatted(
-                        name,
-                        encrypted.contains(path)
-                            ? "a filter of git may encrypt it"
-                            : "the host's file is private; read it before you commit"));
+                DiffNote.of(
+                    name,
+                    encrypted.contains(path)
+                        ? "a filter of git may encrypt it"
+                        : "the host's file is private; read it before you commit"));
             return;
           }
           Bytes before = edit.before().orElse(Bytes.EMPTY);

@@ -1,6 +1,7 @@
 package dev.plumb.tool.convert;
 
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.jinja.syntax.ConditionText;
 import dev.plumb.language.jinja.syntax.JinjaSyntaxException;
 import dev.plumb.language.jinja.syntax.TemplateLexer;
@@ -231,7 +232,7 @@ final class YamlTranslator {
       return Optional.empty();
     }
     String key = entry.key().text();
-    String problem = "plumb does not support \"%s\". %s".formatted(key, remedy.text()).strip();
+    String problem = Unsupported.byPlumb("\"%s\". %s".formatted(key, remedy.text()).strip());
     add(Subject.EXPRESSION, Verdict.NEEDS_YOU, start, key, Set.of(problem));
     return Optional.of(problem);
   }

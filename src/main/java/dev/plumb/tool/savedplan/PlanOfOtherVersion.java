@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.remote.Step;
 import dev.plumb.report.RecordedEvents;
@@ -240,7 +241,9 @@ final class PlanOfOtherVersion {
   /** Where nothing exists, nothing is overwritten. Later versions prove that by their digests. */
   private boolean provesOld(String shown, Change change) {
     return shown.equals(change.before())
-        || (plan.values().isEmpty() && isHidden(shown) && change.before().equals("absent"));
+        || (plan.values().isEmpty()
+            && isHidden(shown)
+            && change.before().equals(ChangeWords.ABSENT));
   }
 
   private boolean provesNew(String shown, Change change, TaskResult task) {

@@ -163,7 +163,7 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
   }
 
   static String stem(String title) {
-    return ServiceStatus.stem(title.replaceFirst("^container | of \\S+$", ""));
+    return ServiceStatus.stem(ServiceStatus.nameIn(title));
   }
 
   static boolean names(String text, String name) {

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.remote.LoginOptions;
+import dev.plumb.remote.ssh.LoginRejection;
 import dev.plumb.transport.ssh.algorithm.Algorithms;
 import dev.plumb.value.Sha256;
 import java.io.IOException;
@@ -88,7 +89,7 @@ final class HostKeyCheck implements HostKeyVerifier {
     } catch (IOException e) {
       refusal =
           Diagnostic.error(
-              "KnownHostsCommand failed",
+              LoginRejection.FAILED_HOSTS_COMMAND,
               "plumb cannot verify the key of %s: %s. Nothing was sent to it."
                   .formatted(settings.label(), e.getMessage()));
     }
@@ -103,7 +104,7 @@ final class HostKeyCheck implements HostKeyVerifier {
 
   private static Diagnostic unusable(Path file, IOException e) {
     return Diagnostic.error(
-        "Known hosts file cannot be used",
+        LoginRejection.UNUSABLE_HOSTS_FILE,
         "The file " + file + " cannot be read or written: " + e + ".");
   }
 
@@ -189,7 +190,7 @@ final class HostKeyCheck implements HostKeyVerifier {
     return problem == null
         ? null
         : Diagnostic.error(
-            "Host certificate not valid",
+            LoginRejection.INVALID_CERTIFICATE,
             "%s (%s) presented a certificate that the authority at %s:%d signed, but it is not valid: %s. Nothing was sent to it."
                 .formatted(
                     settings.label(), name, known.get().file(), known.get().line(), problem));
@@ -233,7 +234,7 @@ final class HostKeyCheck implements HostKeyVerifier {
 
   private Diagnostic unknown(String type, byte[] blob, String line) {
     return Diagnostic.error(
-        "Unknown host key",
+        LoginRejection.UNKNOWN_HOST_KEY,
         """
         %s (%s) has no key in %s, so plumb cannot verify its identity. \
         The fingerprint of the key that it presented is:
@@ -263,7 +264,7 @@ final class HostKeyCheck implements HostKeyVerifier {
             .findFirst()
             .orElse(entries.getFirst());
     return Diagnostic.error(
-        "Host key changed",
+        LoginRejection.CHANGED_HOST_KEY,
         """
         %s (%s) presented a key that differs from the known one. \
         Either the host was reinstalled, or another machine answers in its place \
@@ -289,7 +290,7 @@ final class HostKeyCheck implements HostKeyVerifier {
 
   private Diagnostic revoked(KnownHosts.Entry entry, String type, byte[] blob) {
     return Diagnostic.error(
-        "Host key revoked",
+        LoginRejection.REVOKED_HOST_KEY,
         """
         %s (%s) presented a key that is marked as revoked at:
             %s:%d

@@ -2,6 +2,7 @@ package dev.plumb.transport.ssh;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.remote.ssh.LoginRejection;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ final class Identities {
       } catch (IOException e) {
         throw new UnreachableException(
             Diagnostic.error(
-                "Private key cannot be used",
+                LoginRejection.UNUSABLE_KEY,
                 "The key file %s for %s %s.".formatted(file, settings.label(), problem(e))));
       }
     }

@@ -23,7 +23,7 @@ final class SshConnectErrors {
 
   static Diagnostic timedOut(SshSettings settings) {
     return Diagnostic.error(
-        "Connection timed out",
+        LoginRejection.TIMED_OUT,
         "%s did not answer within %d s. Check its address, that it is running, and that no firewall drops the connection."
             .formatted(address(settings), Math.max(1, settings.connectTimeout().toSeconds())));
   }
@@ -80,13 +80,13 @@ final class SshConnectErrors {
       }
       if (cause instanceof NoRouteToHostException) {
         return Diagnostic.error(
-            "No route to the host",
+            LoginRejection.NO_ROUTE,
             "There is no route to %s: %s. Check its address, and that it is running."
                 .formatted(address(settings), cause.getMessage()));
       }
       if (cause instanceof ConnectException) {
         return Diagnostic.error(
-            "Connection refused",
+            LoginRejection.REFUSED,
             "%s refused the connection: %s. Check that sshd listens on this port."
                 // Some builds of the JDK add these words.
                 .formatted(

@@ -6,6 +6,7 @@ import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.remote.ssh.LoginRejection;
 import dev.plumb.remote.ssh.SshConfig;
 import dev.plumb.shell.ShellQuote;
 import dev.plumb.transport.ControlMachine;
@@ -324,7 +325,7 @@ final class SshConnection implements HostConnection {
     } catch (IOException e) {
       throw new UnreachableException(
           Diagnostic.error(
-              "Private key cannot be used",
+              LoginRejection.UNUSABLE_KEY,
               "The key file %s for %s %s.".formatted(key.file(), host.label(), e.getMessage())));
     }
   }

@@ -3,7 +3,7 @@
 
 log=$(journalctl --quiet --no-pager --output=cat --lines=12 "${scope:--}-unit=$unit" 2>/dev/null)
 if [ -n "$log" ]; then
-  echo 'Its log ends with:' >&2
+  echo 'LOG_HEADING' >&2
   printf '%s\n' "$log" >&2
 fi
 exit 1

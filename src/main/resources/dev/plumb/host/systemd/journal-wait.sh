@@ -10,7 +10,7 @@ until "$@" </dev/null >/dev/null 2>&1 || damaged; do
     end=$(($(date +%s) + seconds))
   fi
   if [ "$(date +%s)" -ge "$end" ]; then
-    { echo "$unit does not serve after $seconds s. Its journal ends with:"; last_lines; cat; } >&2
+    { echo "$unit does not serve after $seconds s. LOG_HEADING"; last_lines; cat; } >&2
     exit 1
   fi
   sleep 1

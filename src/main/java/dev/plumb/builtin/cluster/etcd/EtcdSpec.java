@@ -3,6 +3,7 @@ package dev.plumb.builtin.cluster.etcd;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.RemotePath;
@@ -293,17 +294,17 @@ record EtcdSpec(
     boolean stays = state == Presence.PRESENT;
     effects.addIf(
         stays
-            && (effects.has("up to date")
-                || effects.sets("running", "restarted")
-                || effects.sets("running", "as a single member")),
+            && (effects.has(ChangeWords.UP_TO_DATE)
+                || effects.sets(ChangeWords.RUNNING, ChangeWords.RESTARTED)
+                || effects.sets(ChangeWords.RUNNING, RoundBuilder.SINGLE_MEMBER)),
         HostEffect.Kind.RESTART,
         unit);
     effects.addIf(
-        (!stays || effects.areKnown()) && effects.sets("running", "no"),
+        (!stays || effects.areKnown()) && effects.sets(ChangeWords.RUNNING, ChangeWords.NO),
         HostEffect.Kind.STOP,
         unit);
     effects.addIf(
-        (!stays || effects.areKnown()) && effects.sets("enabled", "no"),
+        (!stays || effects.areKnown()) && effects.sets(ChangeWords.ENABLED, ChangeWords.NO),
         HostEffect.Kind.DISABLE,
         unit);
     effects.removesIf(

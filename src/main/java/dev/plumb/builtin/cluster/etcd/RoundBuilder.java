@@ -9,6 +9,7 @@ import dev.plumb.change.FileText;
 import dev.plumb.change.HostChange;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.Permissions;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -26,6 +27,8 @@ import java.util.stream.Collectors;
 
 /** Collects the changes of one round and the states they lead to. Used for one plan. */
 final class RoundBuilder {
+
+  static final String SINGLE_MEMBER = "as a single member";
 
   private static final ShellScript MOVE_ASIDE =
       ShellScript.of(RoundBuilder.class, "round-builder-move-aside.sh");
@@ -97,7 +100,7 @@ final class RoundBuilder {
         settings,
         write -> List.of(Step.run("mkdir", "-p", "--", file.parent().value()), write));
     if (!state.enabled()) {
-      change(host, "enabled", "no", "yes", systemctl("enable", host));
+      change(host, ChangeWords.ENABLED, ChangeWords.NO, ChangeWords.YES, systemctl("enable", host));
     }
     // Writing the unit includes a reload.
     boolean needsReload = state.needsReload() && state.unitFile().equals(Optional.of(unit));
@@ -150,7 +153,12 @@ final class RoundBuilder {
     loadUnit(host);
     HostState state = view.state(host);
     boolean runs = state.isRunning() || state.active();
-    change(host, "running", runs ? "yes" : "no", runs ? "restarted" : "yes", steps);
+    change(
+        host,
+        ChangeWords.RUNNING,
+        runs ? ChangeWords.YES : ChangeWords.NO,
+        runs ? ChangeWords.RESTARTED : ChangeWords.YES,
+        steps);
   }
 
   /** Starts a member that has no data yet, without waiting for it. */
@@ -190,8 +198,13 @@ final class RoundBuilder {
     changes.add(
         new HostChange(
             host,
-            Change.of("up to date", "no", "yes", systemctl("restart", host), healthy)
-                .describedAs("process", view.whyOutdated(host), "restarted")));
+            Change.of(
+                    ChangeWords.UP_TO_DATE,
+                    ChangeWords.NO,
+                    ChangeWords.YES,
+                    systemctl("restart", host),
+                    healthy)
+                .describedAs("process", view.whyOutdated(host), ChangeWords.RESTARTED)));
     expected.started(host, view.state(host).status().orElseThrow().ids());
     return this;
   }
@@ -214,7 +227,11 @@ final class RoundBuilder {
   RoundBuilder await(HostName host, boolean learner) {
     EtcdSpec spec = view.spec(host);
     change(
-        host, "healthy", "no", "yes", learner ? Etcdctl.responding(spec) : Etcdctl.healthy(spec));
+        host,
+        ChangeWords.HEALTHY,
+        ChangeWords.NO,
+        ChangeWords.YES,
+        learner ? Etcdctl.responding(spec) : Etcdctl.healthy(spec));
     return this;
   }
 
@@ -224,9 +241,9 @@ final class RoundBuilder {
     Step.Await works = learner ? Etcdctl.responding(spec) : Etcdctl.healthy(spec);
     change(
         host,
-        "healthy",
-        "no",
-        "yes",
+        ChangeWords.HEALTHY,
+        ChangeWords.NO,
+        ChangeWords.YES,
         MemberProbe.journal(spec).explaining(works, true, MemberRepair.advice(spec)));
     return this;
   }
@@ -287,7 +304,7 @@ final class RoundBuilder {
   RoundBuilder stop(HostName host) {
     HostState state = expected.state(host);
     if (state.active() || state.isRunning()) {
-      change(host, "running", "yes", "no", systemctl("stop", host));
+      change(host, ChangeWords.RUNNING, ChangeWords.YES, ChangeWords.NO, systemctl("stop", host));
       expected.stopped(host);
     }
     return this;
@@ -295,7 +312,8 @@ final class RoundBuilder {
 
   RoundBuilder disable(HostName host) {
     if (expected.state(host).enabled()) {
-      change(host, "enabled", "yes", "no", systemctl("disable", host));
+      change(
+          host, ChangeWords.ENABLED, ChangeWords.YES, ChangeWords.NO, systemctl("disable", host));
       expected.set(host, expected.state(host).withEnabled(false));
     }
     return this;
@@ -337,7 +355,8 @@ final class RoundBuilder {
   RoundBuilder startAlone(HostName host, Ids ids) {
     Step healthy = Etcdctl.healthy(view.spec(host));
     loadUnit(host);
-    change(host, "running", "without a quorum", "as a single member", restartStep(host), healthy);
+    change(
+        host, ChangeWords.RUNNING, "without a quorum", SINGLE_MEMBER, restartStep(host), healthy);
     expected.startedAlone(host, ids);
     return this;
   }

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.cluster.mesos;
 
 import dev.plumb.host.systemd.RollingMember;
+import dev.plumb.module.internal.ChangeWords;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class AgentIdentity {
 
   /** The reason if the agent has not reported which part differs. */
   private static final RollingMember.RestartReason UNKNOWN_PART =
-      new RollingMember.RestartReason("the agent", "different", "as declared");
+      new RollingMember.RestartReason("the agent", "different", ChangeWords.AS_DECLARED);
 
   private AgentIdentity() {}
 

@@ -12,6 +12,7 @@ import dev.plumb.host.systemd.RollingRestart;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -187,7 +188,9 @@ public final class ZookeeperModule
     var writes = daemon.fileChanges(spec.files());
     Optional<RollingMember.RestartReason> due = Optional.empty();
     if (daemon.running() && !writes.isEmpty()) {
-      due = Optional.of(new RollingMember.RestartReason("settings", "different", "as declared"));
+      due =
+          Optional.of(
+              new RollingMember.RestartReason("settings", "different", ChangeWords.AS_DECLARED));
     } else if (daemon.running() && daemon.changedSinceStart().isPresent()) {
       due = daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore);
     } else if (daemon.running()) {

@@ -4,10 +4,15 @@ import dev.plumb.change.Change;
 import dev.plumb.effect.HostEffect.Kind;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.value.RemotePath;
+import java.util.List;
 import java.util.Optional;
 
 /** What the changes of {@code docker_compose_v2} interrupt. */
 final class ComposeEffects {
+
+  // The states of a service whose containers "up" replaces.
+  static final String OTHER_SETTINGS = "other settings";
+  static final String HALF_REPLACED = "half replaced";
 
   private ComposeEffects() {}
 
@@ -54,6 +59,6 @@ final class ComposeEffects {
       return Optional.of(Kind.STOP).filter(_ -> !ofService.before().equals("absent"));
     }
     return Optional.of(Kind.REPLACE)
-        .filter(_ -> ofService.before().matches("other settings|half replaced"));
+        .filter(_ -> List.of(OTHER_SETTINGS, HALF_REPLACED).contains(ofService.before()));
   }
 }

@@ -14,6 +14,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -255,7 +256,7 @@ public final class DockerComposeModule
                   Change.of(
                       "containers",
                       project.containers().isEmpty() ? "absent" : "present",
-                      "restarted",
+                      ChangeWords.RESTARTED,
                       step(spec, spec.up(true)),
                       step(spec, command(spec, "restart")))),
               Plan.CheckVerdict.CHANGES);
@@ -286,7 +287,7 @@ public final class DockerComposeModule
                 if (own.size() != number) {
                   differences.put(name, own.isEmpty() ? "absent" : own.size() + " of " + number);
                 } else if (outdated) {
-                  differences.put(name, "other settings");
+                  differences.put(name, ComposeEffects.OTHER_SETTINGS);
                 } else if (!own.stream().allMatch(fits)) {
                   differences.put(name, wanted.equals("running") ? "stopped" : "running");
                 }
@@ -294,7 +295,7 @@ public final class DockerComposeModule
             });
     unrenamed(spec, project)
         .values()
-        .forEach(name -> differences.putIfAbsent(name, "half replaced"));
+        .forEach(name -> differences.putIfAbsent(name, ComposeEffects.HALF_REPLACED));
     if (spec.removeOrphans()) {
       project.containers().stream()
           .filter(container -> !project.services().containsKey(container.service()))

@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.container;
 
 import dev.plumb.builtin.docker.container.ContainerSpec.State;
 import dev.plumb.effect.HostEffect.Kind;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.StatedEffects;
 import java.util.Collections;
 import java.util.List;
@@ -26,9 +27,12 @@ final class ContainerEffects {
             && effects.runs(words -> Collections.indexOfSubList(words, rename) >= 0),
         Kind.REPLACE,
         container);
-    effects.addIf(spec.restart() && effects.sets("running", "restarted"), Kind.RESTART, container);
     effects.addIf(
-        (spec.state() == State.STOPPED && effects.sets("running", "no"))
+        spec.restart() && effects.sets(ChangeWords.RUNNING, ChangeWords.RESTARTED),
+        Kind.RESTART,
+        container);
+    effects.addIf(
+        (spec.state() == State.STOPPED && effects.sets(ChangeWords.RUNNING, ChangeWords.NO))
             || (spec.handling().paused().orElse(false) && effects.sets("paused", "yes")),
         Kind.STOP,
         container);

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.container;
 
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
@@ -92,8 +93,8 @@ record ContainerHandling(
     if (imageComparison.equals(Optional.of("current-image"))
         && comparisons.getOrDefault("image", comparisons.get("*")) == Comparison.IGNORE
         && comparisons.containsValue(Comparison.STRICT)) {
-      throw new IllegalArgumentException(
-          "does not support \"image_comparison: current-image\" with an ignored image and a strict comparison; use allow_more_present");
+      throw Unsupported.limit(
+          "\"image_comparison: current-image\" with an ignored image and a strict comparison; use allow_more_present");
     }
   }
 

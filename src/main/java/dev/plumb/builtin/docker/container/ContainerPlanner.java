@@ -9,6 +9,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.NewThing;
 import dev.plumb.remote.Step;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 final class ContainerPlanner {
 
   private static final String HEALTHY = "healthy";
+  private static final String NOT_DECLARED = "not declared";
 
   /**
    * The arguments of which docker adds no items by itself, so that they can be compared strictly.
@@ -93,7 +95,8 @@ final class ContainerPlanner {
             .with("capabilities", spec.capabilities())
             .describe(change("container", "absent", "created", steps.create(image))));
     if (runs) {
-      changes.add(change("running", "no", "yes", List.of(steps.start())));
+      changes.add(
+          change(ChangeWords.RUNNING, ChangeWords.NO, ChangeWords.YES, List.of(steps.start())));
     }
     if (runs && spec.handling().waitsForEnd()) {
       return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
@@ -173,12 +176,23 @@ final class ContainerPlanner {
       changes.addAll(Change.withSteps(differences, updates));
     }
     if (runs && !found.running()) {
-      changes.add(change("running", "no", "yes", List.of(steps.start())));
+      changes.add(
+          change(ChangeWords.RUNNING, ChangeWords.NO, ChangeWords.YES, List.of(steps.start())));
     } else if (!runs && found.running()) {
       // A replacement is not started.
-      changes.add(change("running", "yes", "no", replace ? List.of() : List.of(steps.stop())));
+      changes.add(
+          change(
+              ChangeWords.RUNNING,
+              ChangeWords.YES,
+              ChangeWords.NO,
+              replace ? List.of() : List.of(steps.stop())));
     } else if (runs && spec.restart() && !replace) {
-      changes.add(change("running", "yes", "restarted", List.of(steps.restart())));
+      changes.add(
+          change(
+              ChangeWords.RUNNING,
+              ChangeWords.YES,
+              ChangeWords.RESTARTED,
+              List.of(steps.restart())));
       return new Plan.Action<>(changes, Plan.CheckVerdict.dueIf(!differences.isEmpty()));
     }
     planPause(
@@ -220,7 +234,7 @@ final class ContainerPlanner {
               .getOrDefault("network_mode", "")
               .matches("host|none|container:.*");
       case "restart_policy", "memory", "memory_reservation", "cpus" ->
-          !difference.after().matches("0|not declared");
+          !List.of("0", NOT_DECLARED).contains(difference.after());
       default -> false;
     };
   }
@@ -322,10 +336,10 @@ final class ContainerPlanner {
     } else {
       differences.addAll(removed(found, declared::contains));
     }
-    leftOn(found).forEach(field -> differences.add(Change.of(field, "set", "not declared")));
+    leftOn(found).forEach(field -> differences.add(Change.of(field, "set", NOT_DECLARED)));
     for (String field : surplus(found)) {
       if (differences.stream().noneMatch(known -> known.property().equals(field))) {
-        differences.add(Change.of(field, "set", "not declared"));
+        differences.add(Change.of(field, "set", NOT_DECLARED));
       }
     }
     differences.removeIf(

@@ -13,6 +13,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Restorer;
@@ -150,7 +151,8 @@ public final class DockerContainerModule
         plan(spec, before) instanceof Plan.Action<ContainerState> action
             ? action.changes()
             : List.of();
-    boolean onlyRestarts = changes.size() == 1 && changes.getFirst().after().equals("restarted");
+    boolean onlyRestarts =
+        changes.size() == 1 && changes.getFirst().after().equals(ChangeWords.RESTARTED);
     boolean pulls = spec.pull().filter(when -> when.option().equals("always")).isPresent();
     UndoScope scope =
         onlyRestarts

@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.daemon;
 
 import dev.plumb.builtin.docker.daemon.DaemonState.DaemonProcess;
 import dev.plumb.json.JsonWriter;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.value.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ final class DaemonChangeText {
 
   static String restarted(DaemonProcess.Running running) {
     if (running.containers() == 0) {
-      return "restarted";
+      return ChangeWords.RESTARTED;
     }
     return Value.bool(true).equals(running.inUse().get("live-restore"))
         ? "restarted: containers keep running (live-restore)"

@@ -5,6 +5,7 @@ import dev.plumb.builtin.docker.daemon.DaemonState.DaemonProcess;
 import dev.plumb.builtin.docker.daemon.DaemonState.Installed;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
@@ -172,9 +173,9 @@ final class DaemonPlanner {
         String verb = found.inSwarm() && spec.leaveSwarm() ? "restart" : "start";
         changes.add(
             Change.of(
-                "running",
-                word.equals("inactive") ? "no" : word,
-                "yes",
+                ChangeWords.RUNNING,
+                word.equals("inactive") ? ChangeWords.NO : word,
+                ChangeWords.YES,
                 startAndAwaitHealth(verb)));
       }
       case DaemonProcess.Running running -> {
@@ -211,7 +212,10 @@ final class DaemonPlanner {
     }
     if (!running.hasReadCurrentFile() && changedKeys.isEmpty()) {
       changes.add(
-          Change.of("up to date", "has not read " + spec.configFile() + " since it changed", "yes")
+          Change.of(
+                  ChangeWords.UP_TO_DATE,
+                  "has not read " + spec.configFile() + " since it changed",
+                  ChangeWords.YES)
               .describedAs(
                   spec.configFile().value(), "changed since dockerd read it", "read again"));
     }

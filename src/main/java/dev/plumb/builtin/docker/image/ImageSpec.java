@@ -3,6 +3,7 @@ package dev.plumb.builtin.docker.image;
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.diagnostic.TextDecoder;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
@@ -115,8 +116,8 @@ record ImageSpec(
       require(from == Source.IMPORT, importPath.isPresent(), "import_path");
       require(from == Source.LOAD, loadPath.isPresent(), "load_path");
       if (forceSource && (from == Source.PULL || from == Source.LOAD)) {
-        throw new IllegalArgumentException(
-            "does not support \"force_source\" with pull or load; the module docker_image_pull gets the newest version in each run");
+        throw Unsupported.limit(
+            "\"force_source\" with pull or load; the module docker_image_pull gets the newest version in each run");
       }
       if (name.value().contains("@") && from != Source.PULL && from != Source.LOCAL) {
         throw new IllegalArgumentException(

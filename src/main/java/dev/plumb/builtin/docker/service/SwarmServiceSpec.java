@@ -16,6 +16,7 @@ import dev.plumb.builtin.docker.service.ServiceOptions.Update;
 import dev.plumb.builtin.docker.service.StoredFile.ConfigUse;
 import dev.plumb.builtin.docker.service.StoredFile.SecretUse;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
@@ -176,8 +177,7 @@ record SwarmServiceSpec(
               .formatted(name));
     }
     if (resolveImage.orElse(false)) {
-      throw new IllegalArgumentException(
-          "does not support \"resolve_image: true\"; give the image with its digest instead");
+      throw Unsupported.limit("\"resolve_image: true\"; give the image with its digest instead");
     }
     if (replicas < -1) {
       throw new IllegalArgumentException("must have -1 or more \"replicas\"");

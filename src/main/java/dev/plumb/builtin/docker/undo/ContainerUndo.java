@@ -5,6 +5,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -217,7 +218,7 @@ public record ContainerUndo(String module, boolean isProject, String name, Docke
                     Change.of(
                         each.name(),
                         SavedContainer.RUNNING,
-                        "restarted",
+                        ChangeWords.RESTARTED,
                         new Step.Run(Command.shell(RESTART, each.name()).withTimeout(LIMIT))))
             .toList();
     return changes.isEmpty()

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.file.line;
 
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileLabels;
@@ -150,8 +151,8 @@ public final class AssembleModule
     for (FileTree.Entry entry : files.entries()) {
       if (entry instanceof FileTree.Entry.File file && !file.path().contains("/")) {
         if (!(file.content() instanceof Content.Inline(Bytes bytes))) {
-          throw new IllegalArgumentException(
-              "does not support files as large as %s/%s; copy the directory first, and set remote_src: true"
+          throw Unsupported.limit(
+              "files as large as %s/%s; copy the directory first, and set remote_src: true"
                   .formatted(files.name(), file.path()));
         }
         fragments.put(file.path(), bytes);

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.Remedy;
 import dev.plumb.value.Value;
@@ -115,7 +116,7 @@ final class Fields {
   void reportUnknown(String key, String entry, Set<String> keywords) {
     if (!reportUnsupported(key)) {
       reportError(
-          "Unknown keyword",
+          Unsupported.UNKNOWN_KEYWORD,
           keyPlace(key),
           "%s has no keyword \"%s\".%s"
               .formatted(entry, key, DidYouMean.suggestion(key, keywords)));
@@ -137,10 +138,10 @@ final class Fields {
 
   void reportUnsupported(String key, String hint) {
     reportError(
-        "Unsupported keyword",
+        Unsupported.KEYWORD_OF_ANSIBLE,
         keyPlace(key),
-        "plumb does not support Ansible's \"%s\".%s"
-            .formatted(key, hint.isEmpty() ? "" : " " + hint));
+        Unsupported.byPlumb(
+            "Ansible's \"%s\".%s".formatted(key, hint.isEmpty() ? "" : " " + hint)));
   }
 
   /** Returns the value; an explicit null counts as absent. */

@@ -1,6 +1,7 @@
 package dev.plumb.project.playbook.read;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,7 +126,7 @@ record IncludeArgs(DeferredInclude.Kind kind, Fields fields, String key) {
         inner.name(arg).ifPresent(text -> given.put(arg, text));
       } else if (!inner.reportUnsupported(arg)) {
         inner.reportError(
-            "Unknown argument",
+            Unsupported.UNKNOWN_ARGUMENT,
             args.keyPlace(arg),
             "\"%s\" has no argument \"%s\". Valid arguments: %s."
                 .formatted(

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.internal.ReservedNames;
 import dev.plumb.project.playbook.PlaybookKeywords;
@@ -412,7 +413,7 @@ final class RoleReader {
         fields.reportUnsupported(key, (notYet.get() + underVars).strip());
       } else if (nearest.isPresent() && !fields.isAnsible()) {
         fields.reportError(
-            "Unknown keyword",
+            Unsupported.UNKNOWN_KEYWORD,
             fields.keyPlace(key),
             "A role has no keyword \"%s\". If it is a variable of the role, set it under \"vars\".\nDid you mean \"%s\"?"
                 .formatted(key, nearest.get()));

@@ -1,5 +1,6 @@
 package dev.plumb.project.playbook.read;
 
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
@@ -293,7 +294,7 @@ final class TaskReader {
 
   private void reportUnknownModule(Fields fields, String key) {
     fields.reportError(
-        "Unknown module",
+        Unsupported.UNKNOWN_MODULE,
         fields.keyPlace(key),
         "There is no module \"%s\". %s%s"
             .formatted(
@@ -337,7 +338,7 @@ final class TaskReader {
         reportUnknownModule(fields, key);
       } else {
         fields.reportError(
-            "Unknown keyword",
+            Unsupported.UNKNOWN_KEYWORD,
             fields.keyPlace(key),
             "A task has no keyword \"%s\".%s"
                 .formatted(key, keyword.map(k -> "\nDid you mean \"" + k + "\"?").orElse("")));

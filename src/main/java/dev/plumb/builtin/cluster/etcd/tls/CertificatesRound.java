@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** The changes that give one host its files from the cluster's CA. Used for one plan. */
 final class CertificatesRound {
 
+  static final String WITHOUT_KEY = "without its key";
+
   private final HostName host;
   private final CertificatesSpec spec;
   private final HostCertificates found;
@@ -58,7 +60,7 @@ final class CertificatesRound {
       changes.add(
           Change.of(
               "CA",
-              same ? "without its key" : before(),
+              same ? WITHOUT_KEY : before(),
               "copied from " + from.host(),
               CertificateSteps.copyCa(from, spec, withKey)));
       wroteCa(withKey);

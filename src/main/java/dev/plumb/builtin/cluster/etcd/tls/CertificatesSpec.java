@@ -2,6 +2,7 @@ package dev.plumb.builtin.cluster.etcd.tls;
 
 import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.RemotePath;
@@ -84,7 +85,8 @@ record CertificatesSpec(
         .changes(
             change ->
                 (change.property().equals("CA") || change.after().equals("issued"))
-                    && !change.before().matches("absent|without its key"))
+                    && !List.of(ChangeWords.ABSENT, CertificatesRound.WITHOUT_KEY)
+                        .contains(change.before()))
         .forEach(
             change -> effects.add(HostEffect.Kind.REPLACE, change.property() + " in " + directory));
   }
