@@ -1,7 +1,5 @@
 package dev.plumb.engine.task;
 
-import dev.plumb.diagnostic.LogHeading;
-import java.util.stream.Stream;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.diagnostic.Diagnostic;
@@ -12,12 +10,10 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Origin;
-import dev.plumb.engine.event.PrintedCommands;
 import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.ResultScope;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
-import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.engine.hook.CallObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.HiddenArguments;
@@ -47,9 +43,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Publishes what happens as events. All output passes here, so secrets are masked and {@code
@@ -62,18 +55,12 @@ public final class EventPublisher {
   private static final int MAX_SUBJECT_LENGTH = 200;
   private static final String DIGEST = "sha256:";
 
-  /** The heading of a log in an error, or a failed command that may print one. */
-  private static final Pattern LOG =
-      Pattern.compile(Stream.of(LogHeading.values()).map(heading -> Pattern.quote(heading.text())).collect(Collectors.joining("|"))
- + "|\\b(?:systemctl|journalctl|(?:docker|podman|compose) logs)\\b");
-
-  private static final Pattern INDENTED = Pattern.compile("(?s)\\n .*?(?=\\n\\S|\\z)");
-
   private final EventSink sink;
   private final Clock clock;
   private final Redaction redaction;
   private final Redaction values;
   private final HiddenArguments hiddenArguments;
+  private final EventMasking masking;
   private final boolean diffs;
   private final DiffLines diffLines;
   private final PlanGuard guard;
@@ -96,6 +83,7 @@ public final class EventPublisher {
     this.redaction = redaction;
     this.values = redaction.withoutNames();
     this.hiddenArguments = hiddenArguments;
+    this.masking = new EventMasking(redaction, hiddenArguments);
     this.diffs = diffs;
     this.diffLines = new DiffLines(values);
     this.guard = guard;
@@ -106,7 +94,7 @@ public final class EventPublisher {
     if (!isQuiet
         || event instanceof Event.Warned
         || (event instanceof Event.TaskEnded ended && ended.result().problem().isPresent())) {
-      sink.accept(masked(event));
+      sink.accept(masking.event(event));
     }
   }
 
@@ -134,7 +122,7 @@ public final class EventPublisher {
   }
 
   public String withoutSecrets(String text) {
-    return Redaction.withoutControls(redaction.filter(text));
+    return masking.withoutSecrets(text);
   }
 
   public String masked(String text) {
@@ -143,71 +131,12 @@ public final class EventPublisher {
 
   /** Masks the message of a program that may quote single words of a file. */
   public String maskedByWord(String text) {
-    return redaction.applyByWord(redaction.filter(text));
+    return masking.byWord(text);
   }
 
   /** Masks the log of a service, which may also quote the files of other tasks. */
   public String maskedLog(String log) {
-    return hiddenArguments.mask(maskedByWord(log));
-  }
-
-  private String maskedDetail(String detail) {
-    String filtered = PrintedCommands.onlyExact(redaction.filter(detail), redaction::apply);
-    Matcher log = LOG.matcher(filtered);
-    int start = log.find() ? filtered.indexOf('\n', log.end()) : -1;
-    if (start < 0) {
-      return filtered;
-    }
-    // The lines of a program are indented; plumb's advice must stay readable.
-    return filtered.substring(0, start)
-        + INDENTED
-            .matcher(filtered.substring(start))
-            .replaceAll(lines -> Matcher.quoteReplacement(maskedLog(lines.group())));
-  }
-
-  /** Masks names and warnings; results are masked where they are created. */
-  private Event masked(Event event) {
-    return switch (event) {
-      case Event.PlayStarted(String play, Place at, List<HostName> hosts) -> {
-        hosts.forEach(host -> redaction.registerName(host.value()));
-        yield new Event.PlayStarted(name(play), at, hosts);
-      }
-      case Event.TaskStarted(String task, String module, Place at) ->
-          new Event.TaskStarted(name(task), module, at);
-      case Event.Warned(Diagnostic warning) ->
-          new Event.Warned(
-              new Diagnostic(
-                  warning.severity(),
-                  warning.summary(),
-                  warning.place(),
-                  redaction.apply(warning.context()),
-                  PrintedCommands.onlyExact(redaction.filter(warning.detail()), redaction::apply)));
-      case Event.LeftoversFound(var all, boolean isBrief, var suggestion, var removal) ->
-          new Event.LeftoversFound(
-              all.stream().map(each -> each.map(this::withoutSecrets)).toList(),
-              isBrief,
-              suggestion.map(
-                  text -> text.lines().map(this::withoutSecrets).collect(Collectors.joining("\n"))),
-              removal.map(
-                  command -> PrintedCommands.ifExact(command, this::withoutSecrets).orElse("")));
-      case Event.Validated(var all) ->
-          new Event.Validated(
-              all.stream()
-                  .map(
-                      each ->
-                          new ValidationResult(
-                              each.host(),
-                              withoutSecrets(each.validator()),
-                              each.result(),
-                              each.reason()))
-                  .toList());
-      case Event.RunStarted _, Event.HostBusy _, Event.TaskEnded _, Event.RunEnded _ -> event;
-    };
-  }
-
-  private String name(String text) {
-    redaction.registerName(text, "");
-    return redaction.apply(text);
+    return masking.log(log);
   }
 
   public void warn(Diagnostic warning) {
@@ -366,7 +295,7 @@ public final class EventPublisher {
     private TaskResult result(
         Outcome outcome, Optional<String> item, Excuse excuse, boolean hidden, boolean ended) {
       return new TaskResult(
-          name(instance.play().name()),
+          masking.name(instance.play().name()),
           redaction.apply(task),
           instance.task().module(),
           host.name(),
@@ -500,7 +429,7 @@ public final class EventPublisher {
     /** A task can exist to print a credential, such as the command that joins a cluster. */
     private String maskedMessage(String text, Outcome outcome) {
       if (outcome.problem().isPresent()) {
-        return maskedDetail(text);
+        return masking.detail(text);
       }
       return instance.task().has(ModuleTrait.PRINTS_MESSAGE)
               || instance.task().has(TaskFlag.PRINTS_RESULT)
@@ -516,7 +445,7 @@ public final class EventPublisher {
           hidden ? place.withoutText() : place,
           // Without the host, so that equal problems of many hosts are equal.
           "in task \"%s\", module %s".formatted(redaction.apply(task), instance.task().module()),
-          hidden ? HIDDEN : maskedDetail(problem.detail()));
+          hidden ? HIDDEN : masking.detail(problem.detail()));
     }
 
     private TaskResult.PropertyChange difference(Change change, boolean hidden) {

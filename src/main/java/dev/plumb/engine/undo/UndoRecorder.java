@@ -6,19 +6,11 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.RoundTrip;
-import dev.plumb.engine.handler.HandlerMarkers;
-import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.session.Batch;
-import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepResults;
-import dev.plumb.module.PathUse;
-import dev.plumb.module.TaskModule;
-import dev.plumb.module.internal.MakesOnlyCopy;
-import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -27,7 +19,6 @@ import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.RestoreModule;
-import dev.plumb.restore.Thing;
 import dev.plumb.restore.UndoScope;
 import dev.plumb.restore.Words;
 import dev.plumb.value.Bytes;
@@ -40,9 +31,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,7 +39,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -89,53 +76,12 @@ public final class UndoRecorder {
   private final int keep;
   private final boolean isWholeRun;
   private final Map<String, Value> variables;
-  private final Map<DriftTracker.Owner, Log> logs = new ConcurrentHashMap<>();
-  private final Map<HostName, Set<Log>> byHost = new ConcurrentHashMap<>();
+  private final Map<DriftTracker.Owner, PendingLog> logs = new ConcurrentHashMap<>();
+  private final Map<HostName, Set<PendingLog>> byHost = new ConcurrentHashMap<>();
   private final LastingChanges lasting = new LastingChanges();
   private final Map<DriftTracker.Owner, Queue<Step>> lastSteps = new ConcurrentHashMap<>();
   private final AtomicLong sequence;
   private volatile Optional<Supplier<SavedRun>> run = Optional.empty();
-
-  /** What is still to be written to one log. */
-  private static final class Log {
-    final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-    final DriftTracker.Owner owner;
-    final Set<String> lines = new LinkedHashSet<>();
-
-    /** The last value of each thing whose former state is saved. */
-    final Map<String, String> saved = new HashMap<>();
-
-    final Map<String, Thing> former = new HashMap<>();
-    boolean hasPaths;
-
-    final Map<String, Thing> left = new LinkedHashMap<>();
-    final Set<HostName> hosts = ConcurrentHashMap.newKeySet();
-    volatile boolean hasState;
-
-    Log(DriftTracker.Owner owner) {
-      this.owner = owner;
-    }
-
-    void leave(Thing thing) {
-      left.put(thing.id(), thing);
-      saved.put(thing.id(), thing.value());
-    }
-
-    /** Returns whether it has only containers, and a task that always pulls has left them alone. */
-    boolean isIdle() {
-      return !hasPaths
-          && former.values().stream().anyMatch(each -> each.kind().equals(UndoScope.CONTAINERS))
-          && former.values().stream()
-              .allMatch(
-                  each ->
-                      each.kind().equals(UndoScope.REPEATED)
-                          || each.value().equals(saved.get(each.id())));
-    }
-
-    void add(String... words) {
-      lines.add("J " + Words.join(words) + "\n");
-    }
-  }
 
   /**
    * @param keep the number of runs that a host keeps; 0 removes none
@@ -228,8 +174,8 @@ public final class UndoRecorder {
             SavedRun.UNDO,
             outer.id(),
             outer.variables());
-    Map<DriftTracker.Owner, Log> outerLogs = Map.copyOf(logs);
-    Map<HostName, Set<Log>> outerHosts = Map.copyOf(byHost);
+    Map<DriftTracker.Owner, PendingLog> outerLogs = Map.copyOf(logs);
+    Map<HostName, Set<PendingLog>> outerHosts = Map.copyOf(byHost);
     use(own, Map.of(), Map.of());
     try {
       work.accept(own);
@@ -240,7 +186,9 @@ public final class UndoRecorder {
   }
 
   private void use(
-      SavedRun other, Map<DriftTracker.Owner, Log> ofOwners, Map<HostName, Set<Log>> ofHosts) {
+      SavedRun other,
+      Map<DriftTracker.Owner, PendingLog> ofOwners,
+      Map<HostName, Set<PendingLog>> ofHosts) {
     start(() -> other);
     logs.clear();
     logs.putAll(ofOwners);
@@ -265,46 +213,32 @@ public final class UndoRecorder {
     if (run.isEmpty() || batch.steps().own().stream().allMatch(Step::leavesHostUnchanged)) {
       return applied.send(first, batch, frame, warn);
     }
-    Log log =
+    PendingLog log =
         logs.computeIfAbsent(
-            new DriftTracker.Owner(first.session(), first.call().runAs()), Log::new);
+            new DriftTracker.Owner(first.session(), first.call().runAs()), PendingLog::new);
     synchronized (log) {
-      Set<String> earlierLines = new LinkedHashSet<>(log.lines);
-      Map<String, String> earlierThings = Map.copyOf(log.saved);
-      Map<String, Thing> earlierLeft = new LinkedHashMap<>(log.left);
-      Set<String> paths = new LinkedHashSet<>();
+      Runnable rollback = log.rollback();
+      BatchEntries entries = new BatchEntries(log, host, applied, redaction, lasting);
       String number = Long.toString(sequence.incrementAndGet());
       log.add(UndoLog.BATCH, number);
-      boolean matters = add(log, host, first, found, handlers, batch.steps(), paths);
+      boolean matters = entries.add(first, found, handlers, batch.steps());
       for (EarlyChange<?, ?> change : batch.group().changes()) {
-        matters |=
-            add(
-                log,
-                host,
-                DriftTracker.Call.of(first.session(), change),
-                Optional.of(probed(change)),
-                HandlerMarkers.names(change.steps()),
-                change.steps(),
-                paths);
+        matters |= entries.add(first.session(), change);
       }
       try {
         return matters
-            ? send(log, host, first, batch, frame, number, paths, warn)
+            ? send(log, host, first, batch, frame, number, entries.paths(), warn)
             : applied.send(first, batch, frame, warn);
       } catch (HostLockedException | UnreachableException | BadInputException e) {
         // No step has run, and the call may be planned again.
-        log.lines.retainAll(earlierLines);
-        log.saved.clear();
-        log.saved.putAll(earlierThings);
-        log.left.clear();
-        log.left.putAll(earlierLeft);
+        rollback.run();
         throw e;
       }
     }
   }
 
   private StepResults send(
-      Log log,
+      PendingLog log,
       HostName host,
       DriftTracker.Call first,
       Batch batch,
@@ -362,149 +296,10 @@ public final class UndoRecorder {
     return results;
   }
 
-  private static <S extends Record, T> ProbedCall<S, T> probed(EarlyChange<S, T> change) {
-    return new ProbedCall<>(
-        (TaskModule<S, T>) change.call().module(), change.call().spec(), change.state());
-  }
-
-  /** Returns whether an undo must know of the call. */
-  private boolean add(
-      Log log,
-      HostName host,
-      DriftTracker.Call recorded,
-      Optional<ProbedCall<?, ?>> found,
-      List<String> handlers,
-      CallSteps steps,
-      Set<String> paths) {
-    ModuleCall<?, ?> call = recorded.call();
-    Task task = call.instance().task();
-    UndoScope scope =
-        found
-            .map(ProbedCall::undoScope)
-            .filter(each -> each.paths().size() <= MAX_ENTRIES)
-            // An undo would ask another daemon.
-            .filter(
-                each ->
-                    !call.module().name().startsWith("docker_")
-                        || Collections.disjoint(
-                            call.environment().keySet(), Set.of("DOCKER_HOST", "DOCKER_CONTEXT"))
-                        || each.things().isEmpty())
-            .orElse(UndoScope.IMPOSSIBLE);
-    boolean runsAgain = call.instance().isHandler() && !scope.hasContainers();
-    if (call.instance().isHandler() && !runsAgain) {
-      log.add(UndoLog.NOT_AGAIN, HandlerMarkers.name(task));
-    }
-    boolean isExcused = task.neverChanges() || call.query() != Query.NONE || runsAgain;
-    if (!scope.complete() && !isExcused) {
-      String description = redaction.apply("\"%s\" (%s)".formatted(task.name(), task.module()));
-      log.add(UndoLog.STAYS, description);
-      lasting.add(host, call, description);
-      handlers.forEach(marker -> log.add(UndoLog.STILL_DUE, marker));
-    }
-    if (scope.complete() && !isExcused) {
-      // The log of a delegate also has the changes of other hosts.
-      call.delegate()
-          .filter(other -> !other.equals(host))
-          .ifPresent(
-              other ->
-                  lasting.add(
-                      host, call, redaction.apply("\"%s\" on %s".formatted(task.name(), other))));
-    }
-    if (scope.hasContainers() && scope.complete()) {
-      // A new image may have migrated its data.
-      lasting.add(
-          host,
-          call,
-          redaction.apply("what the containers of \"%s\" have stored".formatted(task.name())));
-    }
-    if (scope.isEmpty()) {
-      return !scope.complete() && !isExcused;
-    }
-    handlers.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
-    log.add(
-        UndoLog.RECORD, applied.linesOfUndo(recorded, host, found.filter(_ -> scope.complete())));
-    boolean secret =
-        call.spec() instanceof RestoreModule.Spec spec
-            ? spec.secret()
-            : applied.hasSecret(recorded)
-                || !task.inherited().options().diff().orElse(true)
-                || scope.paths().stream()
-                    .anyMatch(
-                        use ->
-                            List.of(
-                                    PathUse.Access.CREATES,
-                                    PathUse.Access.REMOVES,
-                                    PathUse.Access.LINK)
-                                .contains(use.access()));
-    boolean onlyWrites = steps.own().stream().allMatch(Step.Write.class::isInstance);
-    scope
-        .paths()
-        .forEach(use -> paths.add((secret ? "s" : "") + flags(use, onlyWrites) + use.path()));
-    for (Step step : steps.own()) {
-      if (step instanceof Step.Write write) {
-        log.add(UndoLog.WRITTEN, write.content().sha256().hex());
-        lasting
-            .copyOfOutput(write)
-            .ifPresent(kind -> log.add(UndoLog.WRITTEN, "", kind, write.path().value()));
-      }
-    }
-    for (PathUse source : call.footprint().paths()) {
-      if (source.access() == PathUse.Access.READS) {
-        scope.paths().stream()
-            .filter(
-                use ->
-                    use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.CREATES)
-            .forEach(
-                use ->
-                    log.add(
-                        UndoLog.WRITTEN,
-                        "",
-                        UndoLog.COPY_OF,
-                        use.path().value(),
-                        source.path().value()));
-      }
-    }
-    if (call.spec() instanceof MakesOnlyCopy || (onlyWrites && applied.hasSecret(recorded))) {
-      scope.paths().stream()
-          .filter(
-              use ->
-                  use.access() == PathUse.Access.CREATES
-                      || (use.access() == PathUse.Access.WRITES
-                          && call.spec() instanceof MakesOnlyCopy))
-          .forEach(use -> log.add(UndoLog.WRITTEN, "", UndoLog.NEW_KEY, use.path().value()));
-    }
-    for (UndoScope.Transition change : scope.things()) {
-      if (!runsAgain || !change.before().kind().equals(UndoScope.REPEATED)) {
-        Thing before = change.before();
-        String last = log.saved.get(before.id());
-        if (last == null) {
-          log.add(UndoLog.BEFORE, before.stored());
-          log.former.put(before.id(), before);
-        } else if (before.value().endsWith("\n") && !before.value().equals(last)) {
-          // Lines of text, as in a crontab, can hold the work of others.
-          log.add(UndoLog.EDITED, before.stored());
-        }
-        log.leave(change.after());
-      }
-    }
-    return true;
-  }
-
-  /** Returns what save-before.sh must save of a path. A write keeps the extended attributes. */
-  private static String flags(PathUse use, boolean onlyWrites) {
-    return (onlyWrites ? "" : "x")
-        + switch (use.access()) {
-          case REMOVES -> "ct";
-          case LINK -> use.permissions().isEmpty() ? "c" : "cf";
-          case DIRECTORY, ADJUSTS -> use.tree() ? "ft" : "f";
-          default -> use.tree() ? "cft" : "cf";
-        };
-  }
-
   /** Replaces the expected states of things by those that a probe has found. */
   public <S extends Record, T> void verified(
       DriftTracker.Owner owner, ProbedCall<S, T> before, List<Change> changes, T after) {
-    Log log = logs.get(owner);
+    PendingLog log = logs.get(owner);
     if (log != null && run.isPresent()) {
       synchronized (log) {
         before.undoScope(changes, after).things().stream()
@@ -524,7 +319,7 @@ public final class UndoRecorder {
   public void note(
       DriftTracker.Owner owner, String recordLines, HostName host, Set<String> handlers) {
     if (run.isPresent()) {
-      Log log = logs.computeIfAbsent(owner, Log::new);
+      PendingLog log = logs.computeIfAbsent(owner, PendingLog::new);
       synchronized (log) {
         log.add(UndoLog.RECORD, recordLines);
         handlers.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
@@ -533,7 +328,7 @@ public final class UndoRecorder {
   }
 
   /** Each log names the others of its hosts, so that an undo notices a missing one. */
-  private String text(Log log) {
+  private String text(PendingLog log) {
     log.add(UndoLog.SELF, log.id);
     log.hosts.stream()
         .flatMap(host -> references(host).stream())
@@ -575,7 +370,7 @@ public final class UndoRecorder {
             .map(log -> log.owner.session().target().map(Target::host))
             .distinct()
             .count();
-    for (Log log : logs.values()) {
+    for (PendingLog log : logs.values()) {
       synchronized (log) {
         end.apply(log.hosts)
             .filter(_ -> !log.hosts.isEmpty())
@@ -618,7 +413,8 @@ public final class UndoRecorder {
             .filter(each -> each.run().id().equals(run().id()))
             .forEach(
                 each ->
-                    logs.computeIfAbsent(new DriftTracker.Owner(session, each.as()), Log::new)
+                    logs.computeIfAbsent(
+                            new DriftTracker.Owner(session, each.as()), PendingLog::new)
                         .hosts
                         .add(host));
   }

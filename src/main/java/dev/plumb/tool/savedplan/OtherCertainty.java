@@ -58,7 +58,7 @@ final class OtherCertainty {
           }
         });
     if (!settled.isEmpty()) {
-      settled.addAll(now.adoptFiles(plan.digests()));
+      settled.addAll(now.inputs().adoptFiles(plan.digests()));
     }
     now.permitUnreached(planHasUnknown);
     return settled;

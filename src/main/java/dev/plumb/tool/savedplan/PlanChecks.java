@@ -35,7 +35,7 @@ record PlanChecks(
   /** Returns a recorder that has the inputs, and awaits its check. */
   PlanRecorder recorder(LiveInventory hosts, boolean makesAssumptions) {
     PlanRecorder recorder = new PlanRecorder(key, version, values, names, makesAssumptions);
-    recorder.inputs(playbooks, hosts.current(), runner.options());
+    recorder.addInputs(playbooks, hosts.current(), runner.options());
     return recorder;
   }
 

@@ -46,7 +46,7 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
               !current.containsKey(name)
                   && housekeeping.contains(name.replaceFirst(", run \\d+$", "")));
       // Only a copy whose lines a version shows has a digest.
-      names.removeIf(name -> name.startsWith(PlanRecorder.COPY) && !current.containsKey(name));
+      names.removeIf(name -> name.startsWith(PlanInputs.COPY) && !current.containsKey(name));
       names.removeAll(new OtherCertainty(plan, now).reconcile());
       names.removeAll(sameButForCommands(now));
     }
@@ -62,7 +62,8 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
    * Compares what is known before a check, and returns the plan's digests as this version has them.
    */
   Map<String, String> requireSameInputs(PlanRecorder now, LiveInventory hosts) {
-    Map<String, String> planned = now.comparable(plan, hosts.current(), checks.runner().options());
+    Map<String, String> planned =
+        now.inputs().comparable(plan, hosts.current(), checks.runner().options());
     Map<String, String> found = now.digests();
     List<String> differences = differences(planned, found, found.keySet());
     if (!differences.isEmpty()) {

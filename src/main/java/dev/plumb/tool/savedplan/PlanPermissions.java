@@ -57,7 +57,7 @@ final class PlanPermissions implements PlanGuard, InputObserver {
 
   @Override
   public void read(String file, Sha256 content) {
-    if (check.hasOther(file, content)) {
+    if (check.inputs().hasOther(file, content)) {
       movedFiles.add(file);
     }
   }

@@ -1,8 +1,6 @@
 package dev.plumb.tool.savedplan;
 
 import dev.plumb.change.Change;
-import dev.plumb.diagnostic.Place;
-import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.ResultCause;
@@ -12,17 +10,13 @@ import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.project.inventory.Inventory;
-import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;
-import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,11 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
- * Records what a check depends on and what it finds, each by a name for people and a keyed digest.
- * Two checks with equal records would change the same. Thread-safe.
+ * Records what a check finds, each by a name for people and a keyed digest, beside its {@link
+ * PlanInputs}. Two checks with equal records would change the same. Thread-safe.
  */
 final class PlanRecorder implements PlanGuard, InputObserver {
 
@@ -60,17 +53,10 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     }
   }
 
-  static final String COPY = "the copy to ";
-
-  private static final String FILE = "the file ";
-  private static final String HOST_VARS = "the inventory variables of ";
-  private static final String EXTRA_VARS = "the variables of the command line";
-
-  private final PlanKey key;
+  private final PlanInputs inputs;
   private final Optional<PlanValues> values;
   private final MaskedNames maskedNames;
   private final boolean makesAssumptions;
-  private final boolean hasOlderVariables;
   private final boolean showsCredentials;
   private final Map<String, Result> results = new LinkedHashMap<>();
   private final UnrecordedValues unrecorded = new UnrecordedValues();
@@ -114,9 +100,8 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     this.maskedNames = maskedNames;
     this.values = values;
     this.makesAssumptions = makesAssumptions;
-    this.hasOlderVariables = version.matches("0\\.[12]\\..*");
     this.showsCredentials = version.matches("0\\.[1-5]\\..*");
-    this.key = key;
+    this.inputs = new PlanInputs(key, version);
   }
 
   @Override
@@ -153,7 +138,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   public synchronized void showsCopy(HostName host, String path, List<Bytes> texts) {
     // The versions that kept no values showed no such lines.
     if (values.isPresent()) {
-      digests.put(COPY + path + " on " + host, digest(texts.stream().map(Bytes::sha256).toList()));
+      inputs.copy(host, path, texts);
     }
   }
 
@@ -181,100 +166,24 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   }
 
   /** Records what is known before the run. */
-  synchronized void inputs(List<Playbook> playbooks, Inventory inventory, RunOptions options) {
-    digests.put(EXTRA_VARS, digest(withoutVerbosity(options.extraVars())));
-    digests.put("the options of the command line", digest(selection(options)));
-    digests.put("the groups of the inventory", digest(inventory.groups()));
-    inventory.vars().forEach((host, vars) -> digests.put(HOST_VARS + host, digest(vars)));
+  synchronized void addInputs(List<Playbook> playbooks, Inventory inventory, RunOptions options) {
+    inputs.add(playbooks, inventory, options);
     unrecorded.add(options.extraVars());
     inventory.vars().values().forEach(unrecorded::add);
-    for (Playbook playbook : playbooks) {
-      for (Play play : playbook.plays()) {
-        unrecorded.add(play);
-        Stream.of(play.vars(), play.roleDefaults(), play.roleVars())
-            .flatMap(vars -> vars.map().values().stream())
-            .forEach(value -> source(value.place()));
-        source(play.place());
-        Stream.concat(play.tasks().stream(), play.handlers().stream())
-            .map(Task::location)
-            .forEach(location -> source(location.place()));
-        digests.merge(
-            "the variables of the play \"" + play.name() + "\"",
-            digest(play.vars()),
-            (one, other) -> key.digest(one + other));
-      }
-    }
+    playbooks.forEach(playbook -> playbook.plays().forEach(unrecorded::add));
   }
 
-  /** A plan may be applied with more or less output than it was made with. */
-  private static Map<String, Value> withoutVerbosity(Map<String, Value> extraVars) {
-    Map<String, Value> others = new HashMap<>(extraVars);
-    others.remove(RunOptions.VERBOSITY);
-    return others;
-  }
-
-  /** Returns the digests of a plan as this version records them. */
-  Map<String, String> comparable(PlanFile plan, Inventory inventory, RunOptions options) {
-    Map<String, String> planned = forAnyVerbosity(plan.digests(), options);
-    // Before 0.3.0, an unlisted localhost had only these. Its tasks are compared in any case.
-    HostName localhost = new HostName("localhost");
-    Map<String, Value> implicit =
-        Map.of("ansible_connection", Value.text("local"), "ansible_host", Value.text("localhost"));
-    if (hasOlderVariables && !inventory.hosts().contains(localhost)) {
-      planned.replace(
-          HOST_VARS + localhost,
-          digest(implicit),
-          digest(inventory.vars().getOrDefault(localhost, implicit)));
-    }
-    return planned;
-  }
-
-  /** Earlier versions included -v. */
-  private Map<String, String> forAnyVerbosity(Map<String, String> planned, RunOptions options) {
-    Map<String, Value> verbose = new HashMap<>(options.extraVars());
-    verbose.put(RunOptions.VERBOSITY, Value.number(1));
-    Map<String, String> digests = new HashMap<>(planned);
-    if (List.of(digest(verbose), digest(options.extraVars()))
-        .contains(planned.getOrDefault(EXTRA_VARS, ""))) {
-      digests.put(EXTRA_VARS, digest(withoutVerbosity(verbose)));
-    }
-    return digests;
-  }
-
-  /** The options that select hosts and tasks, and the users that run them. */
-  private static List<Object> selection(RunOptions options) {
-    ConnectionOptions connection = options.connection();
-    return List.of(
-        options.limit(),
-        options.tags(),
-        options.forceHandlers(),
-        connection.local(),
-        connection.user(),
-        connection.become(),
-        connection.becomeUser());
-  }
-
-  private void source(Place place) {
-    SourceText source = place.source();
-    if (!source.text().isEmpty()) {
-      // As for a file that a task copies, which may be the same one.
-      digests.computeIfAbsent(
-          FILE + source.name(), _ -> digest(Bytes.utf8(source.text()).sha256()));
-    }
+  PlanInputs inputs() {
+    return inputs;
   }
 
   String digest(Object value) {
-    return key.digest(hasOlderVariables ? Canonical.withoutKeyTypes(value) : Canonical.text(value));
+    return inputs.digest(value);
   }
 
   @Override
-  public synchronized void read(String file, Sha256 content) {
-    digests.put(FILE + file, digest(content));
-  }
-
-  /** Returns whether the check has read another content of a file. */
-  synchronized boolean hasOther(String file, Sha256 content) {
-    return !digests.getOrDefault(FILE + file, digest(content)).equals(digest(content));
+  public void read(String file, Sha256 content) {
+    inputs.read(file, content);
   }
 
   @Override
@@ -295,10 +204,10 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     if (declaration.map(all -> !all.isEmpty()).orElse(result.cause().isEmpty())) {
       values.ifPresent(kept -> kept.uses().addKnown(instance));
     }
-    source(result.place());
+    inputs.source(result.place());
     ran.add(task);
     // Those of include_vars are in another file.
-    task.args().forEachScalar(value -> source(value.place()));
+    task.args().forEachScalar(value -> inputs.source(value.place()));
     PlannedCalls calls =
         tasks.computeIfAbsent(
             PlannedCalls.Key.of(result.host(), instance), _ -> new PlannedCalls());
@@ -447,22 +356,6 @@ final class PlanRecorder implements PlanGuard, InputObserver {
         .toList();
   }
 
-  /**
-   * Adds the files that only a plan has, so that the apply verifies them. Returns the names of
-   * those that the plan lacks.
-   */
-  synchronized List<String> adoptFiles(Map<String, String> planned) {
-    planned.forEach(
-        (name, digest) -> {
-          if (name.startsWith(FILE)) {
-            digests.putIfAbsent(name, digest);
-          }
-        });
-    return digests.keySet().stream()
-        .filter(name -> name.startsWith(FILE) && !planned.containsKey(name))
-        .toList();
-  }
-
   /** Returns the results that are not ok, in their order, by the names of their digests. */
   synchronized Map<String, Result> results() {
     return new LinkedHashMap<>(results);
@@ -485,7 +378,9 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   /** Returns the digests by what they are of. Of results only those that are not ok. */
   synchronized Map<String, String> digests() {
-    return new TreeMap<>(digests);
+    Map<String, String> all = new TreeMap<>(inputs.digests());
+    all.putAll(digests);
+    return all;
   }
 
   /** Returns the hosts with a task that changes them, or may do so. */

@@ -1,0 +1,203 @@
+package dev.plumb.engine.undo;
+
+import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.handler.HandlerMarkers;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.Query;
+import dev.plumb.engine.session.CallSteps;
+import dev.plumb.engine.session.EarlyChange;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.MakesOnlyCopy;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.Step;
+import dev.plumb.restore.ProbedCall;
+import dev.plumb.restore.RestoreModule;
+import dev.plumb.restore.UndoScope;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides what the calls of one batch must save for an undo, and adds that to their log. */
+final class BatchEntries {
+
+  private final PendingLog log;
+  private final HostName host;
+  private final DriftTracker applied;
+  private final Redaction redaction;
+  private final LastingChanges lasting;
+  private final Set<String> paths = new LinkedHashSet<>();
+
+  BatchEntries(
+      PendingLog log,
+      HostName host,
+      DriftTracker applied,
+      Redaction redaction,
+      LastingChanges lasting) {
+    this.log = log;
+    this.host = host;
+    this.applied = applied;
+    this.redaction = redaction;
+    this.lasting = lasting;
+  }
+
+  /** Returns the paths that the host must save, each after its flags for save-before.sh. */
+  Set<String> paths() {
+    return paths;
+  }
+
+  /** Returns whether an undo must know of the call. */
+  boolean add(
+      DriftTracker.Call recorded,
+      Optional<ProbedCall<?, ?>> found,
+      List<String> handlers,
+      CallSteps steps) {
+    ModuleCall<?, ?> call = recorded.call();
+    Task task = call.instance().task();
+    UndoScope scope = scope(call, found);
+    boolean runsAgain = call.instance().isHandler() && !scope.hasContainers();
+    if (call.instance().isHandler() && !runsAgain) {
+      log.add(UndoLog.NOT_AGAIN, HandlerMarkers.name(task));
+    }
+    boolean isExcused = task.neverChanges() || call.query() != Query.NONE || runsAgain;
+    addLasting(call, scope, isExcused, handlers);
+    if (scope.isEmpty()) {
+      return !scope.complete() && !isExcused;
+    }
+    handlers.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
+    log.add(
+        UndoLog.RECORD, applied.linesOfUndo(recorded, host, found.filter(_ -> scope.complete())));
+    boolean secret = mayHaveSecret(recorded, scope);
+    boolean onlyWrites = steps.own().stream().allMatch(Step.Write.class::isInstance);
+    scope
+        .paths()
+        .forEach(use -> paths.add((secret ? "s" : "") + flags(use, onlyWrites) + use.path()));
+    addOrigins(recorded, scope, steps, onlyWrites);
+    for (UndoScope.Transition change : scope.things()) {
+      if (!runsAgain || !change.before().kind().equals(UndoScope.REPEATED)) {
+        log.change(change);
+      }
+    }
+    return true;
+  }
+
+  <S extends Record, T> boolean add(HostSession session, EarlyChange<S, T> change) {
+    return add(
+        DriftTracker.Call.of(session, change),
+        Optional.of(
+            new ProbedCall<>(
+                (TaskModule<S, T>) change.call().module(), change.call().spec(), change.state())),
+        HandlerMarkers.names(change.steps()),
+        change.steps());
+  }
+
+  private static UndoScope scope(ModuleCall<?, ?> call, Optional<ProbedCall<?, ?>> found) {
+    return found
+        .map(ProbedCall::undoScope)
+        .filter(each -> each.paths().size() <= UndoRecorder.MAX_ENTRIES)
+        // An undo would ask another daemon.
+        .filter(
+            each ->
+                !call.module().name().startsWith("docker_")
+                    || Collections.disjoint(
+                        call.environment().keySet(), Set.of("DOCKER_HOST", "DOCKER_CONTEXT"))
+                    || each.things().isEmpty())
+        .orElse(UndoScope.IMPOSSIBLE);
+  }
+
+  /** Notes what an undo of the host does not take back. */
+  private void addLasting(
+      ModuleCall<?, ?> call, UndoScope scope, boolean isExcused, List<String> handlers) {
+    Task task = call.instance().task();
+    if (!scope.complete() && !isExcused) {
+      String description = redaction.apply("\"%s\" (%s)".formatted(task.name(), task.module()));
+      log.add(UndoLog.STAYS, description);
+      lasting.add(host, call, description);
+      handlers.forEach(marker -> log.add(UndoLog.STILL_DUE, marker));
+    }
+    if (scope.complete() && !isExcused) {
+      // The log of a delegate also has the changes of other hosts.
+      call.delegate()
+          .filter(other -> !other.equals(host))
+          .ifPresent(
+              other ->
+                  lasting.add(
+                      host, call, redaction.apply("\"%s\" on %s".formatted(task.name(), other))));
+    }
+    if (scope.hasContainers() && scope.complete()) {
+      // A new image may have migrated its data.
+      lasting.add(
+          host,
+          call,
+          redaction.apply("what the containers of \"%s\" have stored".formatted(task.name())));
+    }
+  }
+
+  private boolean mayHaveSecret(DriftTracker.Call recorded, UndoScope scope) {
+    ModuleCall<?, ?> call = recorded.call();
+    return call.spec() instanceof RestoreModule.Spec spec
+        ? spec.secret()
+        : applied.hasSecret(recorded)
+            || !call.instance().task().inherited().options().diff().orElse(true)
+            || scope.paths().stream()
+                .anyMatch(
+                    use ->
+                        List.of(PathUse.Access.CREATES, PathUse.Access.REMOVES, PathUse.Access.LINK)
+                            .contains(use.access()));
+  }
+
+  /** Notes where the new contents come from, so that an undo deletes no only copy. */
+  private void addOrigins(
+      DriftTracker.Call recorded, UndoScope scope, CallSteps steps, boolean onlyWrites) {
+    ModuleCall<?, ?> call = recorded.call();
+    for (Step step : steps.own()) {
+      if (step instanceof Step.Write write) {
+        log.add(UndoLog.WRITTEN, write.content().sha256().hex());
+        lasting
+            .copyOfOutput(write)
+            .ifPresent(kind -> log.add(UndoLog.WRITTEN, "", kind, write.path().value()));
+      }
+    }
+    for (PathUse source : call.footprint().paths()) {
+      if (source.access() == PathUse.Access.READS) {
+        scope.paths().stream()
+            .filter(
+                use ->
+                    use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.CREATES)
+            .forEach(
+                use ->
+                    log.add(
+                        UndoLog.WRITTEN,
+                        "",
+                        UndoLog.COPY_OF,
+                        use.path().value(),
+                        source.path().value()));
+      }
+    }
+    if (call.spec() instanceof MakesOnlyCopy || (onlyWrites && applied.hasSecret(recorded))) {
+      scope.paths().stream()
+          .filter(
+              use ->
+                  use.access() == PathUse.Access.CREATES
+                      || (use.access() == PathUse.Access.WRITES
+                          && call.spec() instanceof MakesOnlyCopy))
+          .forEach(use -> log.add(UndoLog.WRITTEN, "", UndoLog.NEW_KEY, use.path().value()));
+    }
+  }
+
+  /** Returns what save-before.sh must save of a path. A write keeps the extended attributes. */
+  private static String flags(PathUse use, boolean onlyWrites) {
+    return (onlyWrites ? "" : "x")
+        + switch (use.access()) {
+          case REMOVES -> "ct";
+          case LINK -> use.permissions().isEmpty() ? "c" : "cf";
+          case DIRECTORY, ADJUSTS -> use.tree() ? "ft" : "f";
+          default -> use.tree() ? "cft" : "cf";
+        };
+  }
+}
