@@ -13,14 +13,15 @@ import java.util.List;
  */
 public final class Signals {
 
+  private static final String SIGNAL = "sun.misc.Signal";
+
   private final List<String> names;
-  private final Class<?> signal;
   private final Method handle;
   private final Object restore;
 
   private Signals(List<String> names, Runnable onSignal) throws ReflectiveOperationException {
     this.names = names;
-    this.signal = Class.forName("sun.misc.Signal");
+    Class<?> signal = Class.forName(SIGNAL);
     Class<?> handler = Class.forName("sun.misc.SignalHandler");
     this.handle = signal.getMethod("handle", signal, handler);
     this.restore = handler.getField("SIG_DFL").get(null);
@@ -54,10 +55,8 @@ public final class Signals {
   /** Sends a signal to this process. */
   public static void raise(String name) {
     try {
-      Class<?> signal = Class.forName("sun.misc.Signal");
-      signal
-          .getMethod("raise", signal)
-          .invoke(null, signal.getConstructor(String.class).newInstance(name));
+      Object signal = named(name);
+      signal.getClass().getMethod("raise", signal.getClass()).invoke(null, signal);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
@@ -66,11 +65,8 @@ public final class Signals {
   /** Returns the number that a signal has on this system. */
   public static int number(String name) {
     try {
-      Class<?> signal = Class.forName("sun.misc.Signal");
-      return (int)
-          signal
-              .getMethod("getNumber")
-              .invoke(signal.getConstructor(String.class).newInstance(name));
+      Object signal = named(name);
+      return (int) signal.getClass().getMethod("getNumber").invoke(signal);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
@@ -85,9 +81,13 @@ public final class Signals {
     }
   }
 
+  private static Object named(String name) throws ReflectiveOperationException {
+    return Class.forName(SIGNAL).getConstructor(String.class).newInstance(name);
+  }
+
   private void set(Object handler) throws ReflectiveOperationException {
     for (String name : names) {
-      handle.invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
+      handle.invoke(null, named(name), handler);
     }
   }
 }

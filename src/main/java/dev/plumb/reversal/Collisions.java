@@ -10,6 +10,7 @@ import dev.plumb.engine.task.TestRun;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Step;
@@ -108,7 +109,7 @@ record Collisions(EarlyRemoval removal, List<Rename> renames, Duration settle)
                 && task.retry().isEmpty())
             || call.footprint().reach() == Footprint.Reach.INSTALLS_PACKAGES
             || call.footprint().resources().stream()
-                .anyMatch(use -> use.resource().kind().equals("package lists"))
+                .anyMatch(use -> use.resource().kind().equals(Housekeeping.LISTS_RESOURCE))
             || call.steps(outcome.changes()).stream()
                 .anyMatch(
                     step -> step instanceof Step.Write write && write.validate().isPresent()));

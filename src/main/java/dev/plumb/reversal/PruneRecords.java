@@ -2,7 +2,6 @@ package dev.plumb.reversal;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.engine.TaskRunner;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.Ledger;
 import dev.plumb.engine.event.Excuse;
@@ -48,19 +47,15 @@ record PruneRecords(TaskContext context, DriftTracker listed) {
    */
   List<HostPrune> begin(List<HostPrune> all) {
     Set<HostPrune> locked = ConcurrentHashMap.newKeySet();
-    context
-        .executor()
-        .runUntilBlocked(
-            all.stream().filter(each -> !each.host().isFailed()).toList(),
-            each ->
-                TaskRunner.catchingUnreachable(
-                    context,
-                    each.host(),
-                    () -> {
-                      if (begin(each)) {
-                        locked.add(each);
-                      }
-                    }));
+    Restorations.forEach(
+        context,
+        all,
+        HostPrune::host,
+        each -> {
+          if (begin(each)) {
+            locked.add(each);
+          }
+        });
     return all.stream().filter(locked::contains).toList();
   }
 

@@ -5,7 +5,6 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.RecordOptions;
-import dev.plumb.engine.TaskRunner;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.TaskUse;
 import dev.plumb.engine.event.Event;
@@ -281,7 +280,7 @@ final class PruneRun {
         .filter(each -> each.removals(true).stream().anyMatch(Candidate::isForeign))
         .forEach(each -> withCopies.add(each.host().name()));
     if (!context.interruption().isRequested()) {
-      forEach(done, records::end);
+      Restorations.forEach(context, done, HostPrune::host, records::end);
       restorations.findHandlers(removed, check.plays(), context.events()::warn);
       withdrawMarkers(planned, removed);
       restorations.runHandlers(
@@ -423,15 +422,6 @@ final class PruneRun {
             work.due().stream()
                 .filter(each -> !due.getOrDefault(work.host(), Set.of()).contains(each.marker()))
                 .forEach(each -> Restorations.withdraw(work.host(), each.marker(), each.as())));
-  }
-
-  private void forEach(List<HostPrune> hosts, Consumer<HostPrune> action) {
-    context
-        .executor()
-        .runUntilBlocked(
-            hosts.stream().filter(each -> !each.host().isFailed()).toList(),
-            each ->
-                TaskRunner.catchingUnreachable(context, each.host(), () -> action.accept(each)));
   }
 
   private static List<HostName> names(List<HostPrune> hosts) {

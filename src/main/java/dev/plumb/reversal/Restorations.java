@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -204,14 +205,19 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
 
   /** Does something on each host that has not failed; one that is lost or locked drops out. */
   void forEach(List<Work> all, Consumer<Work> action) {
-    shared
-        .tasks()
+    forEach(shared.tasks(), all, Work::host, action);
+  }
+
+  /** Acts for the hosts that have not failed, in parallel. */
+  static <T> void forEach(
+      TaskContext context, List<T> all, Function<T, HostRun> host, Consumer<T> action) {
+    context
         .executor()
         .runUntilBlocked(
-            all.stream().filter(work -> !work.host().isFailed()).toList(),
-            work ->
+            all.stream().filter(each -> !host.apply(each).isFailed()).toList(),
+            each ->
                 TaskRunner.catchingUnreachable(
-                    shared.tasks(), work.host(), () -> action.accept(work)));
+                    context, host.apply(each), () -> action.accept(each)));
   }
 
   /**

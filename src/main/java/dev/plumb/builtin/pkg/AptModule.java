@@ -82,7 +82,7 @@ public final class AptModule
                 .map(RemotePath::of)
                 .stream())
         .with(
-            Stream.of(ResourceUse.of(Resource.of("package lists"), true))
+            Stream.of(ResourceUse.of(Resource.of(Housekeeping.LISTS_RESOURCE), true))
                 .filter(_ -> spec.updates()))
         .with(installs ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
   }

@@ -1,9 +1,9 @@
 package dev.plumb.builtin.pkg;
 
-import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.EarlierTasks;
@@ -164,8 +164,8 @@ public final class PackageModule
       for (String one : name.orElse(List.of())) {
         boolean isGroup = one.matches("@\\w[\\w .+-]*") && state != State.LATEST;
         if (!isGroup && one.startsWith("@")) {
-          throw Unsupported.limit("module streams, or groups with state latest, but was given \"%s\""
-                  .formatted(one));
+          throw Unsupported.limit(
+              "module streams, or groups with state latest, but was given \"%s\"".formatted(one));
         }
         if (!isGroup && !one.matches("[^-@\\s,][^\\s,]*( (=|[<>]=?) [^\\s,]+)?")) {
           throw new IllegalArgumentException(
@@ -290,7 +290,7 @@ public final class PackageModule
                         ResourceUse.of(
                             Resource.of(Resource.PACKAGE, name.split("[ <=>]", 2)[0]), present)))
         .with(
-            Stream.of(ResourceUse.of(Resource.of("package lists"), true))
+            Stream.of(ResourceUse.of(Resource.of(Housekeeping.LISTS_RESOURCE), true))
                 .filter(_ -> spec.updates()))
         .with(
             present && spec.name().isPresent()

@@ -2,6 +2,7 @@ package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.BuiltIn;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
@@ -44,7 +45,7 @@ public final class HiddenArguments {
 
   void add(ModuleCall<?, ?> call) {
     // plumb's own modules give such arguments the type Secret.
-    if (!call.spec().getClass().getName().startsWith("dev.plumb.builtin.")) {
+    if (!BuiltIn.hasSpec(call.spec().getClass())) {
       leaves("", call.spec())
           .filter(leaf -> leaf.value() instanceof String)
           .forEach(leaf -> redaction.registerCredential(leaf.name(), leaf.value().toString()));

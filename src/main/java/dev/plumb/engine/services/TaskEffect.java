@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * @param mentioned the parts of its paths and the names of its resources
  * @param editedUnits the services whose files or drop-ins it changes
  */
-record TaskEffect(
+public record TaskEffect(
     HostName host,
     String task,
     Place place,
@@ -61,9 +61,6 @@ record TaskEffect(
       }
     }
     Footprint footprint = call.footprint();
-    Set<String> mentioned = new HashSet<>();
-    footprint.paths().forEach(use -> mentioned.addAll(List.of(use.path().value().split("[/.]"))));
-    footprint.resources().forEach(use -> mentioned.add(ServiceStatus.stem(use.resource().name())));
     return new TaskEffect(
         host,
         task.name().toString(),
@@ -74,7 +71,7 @@ record TaskEffect(
         call.instance().isHandler() ? HandlerMarkers.name(task) : "",
         notified,
         orders,
-        mentioned,
+        wordsOf(footprint),
         footprint.paths().stream()
             .filter(PathUse::changes)
             .map(use -> UNIT_FILE.matcher(use.path().value()))
@@ -102,5 +99,13 @@ record TaskEffect(
   boolean concerns(ServiceStatus service) {
     return orders.stream().anyMatch(order -> order.names(service))
         || service.isCalledLike(mentioned);
+  }
+
+  /** Returns the words by which the paths and resources of a call may name a service. */
+  public static Set<String> wordsOf(Footprint footprint) {
+    Set<String> words = new HashSet<>();
+    footprint.paths().forEach(use -> words.addAll(List.of(use.path().value().split("[/.]"))));
+    footprint.resources().forEach(use -> words.add(ServiceStatus.stem(use.resource().name())));
+    return words;
   }
 }

@@ -5,6 +5,7 @@ import dev.plumb.language.function.python.Py;
 import dev.plumb.language.function.python.PyError;
 import dev.plumb.language.function.python.PyOperators;
 import dev.plumb.language.function.python.PyTuple;
+import dev.plumb.language.function.python.Shlex;
 import dev.plumb.language.function.python.Signatures;
 import dev.plumb.language.function.python.SizeLimit;
 import dev.plumb.language.function.python.StringMethods;
@@ -69,7 +70,7 @@ final class StringFilters {
       case "wordcount" -> Pattern.compile("(?U)\\w+").matcher(text).results().count();
       case "indent" -> indent(Py.string(value), args);
       case "truncate" -> truncate(Py.string(value), args);
-      case "quote" -> quote(value == Py.NONE ? "" : text);
+      case "quote" -> Shlex.quote(value == Py.NONE ? "" : text);
       case "wordwrap" -> {
         List<Object> lines = new ArrayList<>();
         StringMethods.lines(Py.string(value), false)
@@ -154,9 +155,5 @@ final class StringFilters {
       }
     }
     return lines.isEmpty() ? List.of("") : lines;
-  }
-
-  private static String quote(String text) {
-    return text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\"'\"'") + "'";
   }
 }

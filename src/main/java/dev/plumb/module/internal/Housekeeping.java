@@ -19,6 +19,9 @@ public enum Housekeeping {
   DAEMON_RELOAD("daemon_reload"),
   MANUAL_MARKS("manual marks");
 
+  /** The kind of resource that a task changes if it updates the lists. */
+  public static final String LISTS_RESOURCE = "package lists";
+
   /** The title of the script that marks packages as installed manually. */
   private static final String OF_APT_MARK = "# apt-mark manual\n";
 

@@ -37,7 +37,7 @@ public interface StatesEffects {
   }
 
   static boolean isBuiltIn(Record spec) {
-    return spec.getClass().getPackageName().startsWith("dev.plumb.builtin.");
+    return BuiltIn.hasSpec(spec.getClass());
   }
 
   /** Returns the effect of a task of which only the arguments without templates are known. */

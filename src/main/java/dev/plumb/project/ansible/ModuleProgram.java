@@ -1,6 +1,7 @@
 package dev.plumb.project.ansible;
 
 import dev.plumb.json.JsonWriter;
+import dev.plumb.language.function.python.Shlex;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.value.Bytes;
@@ -141,11 +142,7 @@ final class ModuleProgram {
               value instanceof Value.Bool bool
                   ? (bool.truth() ? "True" : "False")
                   : value.isScalar() ? value.toString() : JsonWriter.write(value);
-          line.append(key)
-              .append('=')
-              .append(
-                  text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\"'\"'") + "'")
-              .append(' ');
+          line.append(key).append('=').append(Shlex.quote(text)).append(' ');
         });
     return line.toString();
   }

@@ -138,6 +138,7 @@ import dev.plumb.builtin.system.UserModule;
 import dev.plumb.builtin.xml.XmlModule;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.module.PlumbModule;
+import dev.plumb.module.internal.BuiltIn;
 import java.util.List;
 
 /** Every module there is. A list by hand: shorter than any mechanism that would find them. */
@@ -154,7 +155,7 @@ public final class Modules {
   }
 
   public static boolean isBuiltIn(PlumbModule<?, ?> module) {
-    return module.info().spec().getPackageName().startsWith("dev.plumb.builtin.");
+    return BuiltIn.hasSpec(module.info().spec());
   }
 
   public static List<PlumbModule<?, ?>> all() {

@@ -6,6 +6,7 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.services.TaskEffect;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
@@ -102,21 +103,19 @@ final class Trace {
     Footprint footprint = call.footprint();
     hasUndeclaredReach |=
         footprint.reach() == Footprint.Reach.UNDECLARED || call.mayReachOtherHosts();
+    words.addAll(TaskEffect.wordsOf(footprint));
     for (PathUse use : footprint.paths()) {
-      words.addAll(List.of(use.path().value().split("[/.]")));
       if (use.changes()) {
         paths.add(use.path().value());
       }
     }
     for (var use : footprint.resources()) {
-      String name = ServiceStatus.stem(use.resource().name());
-      words.add(name);
       if (use.access() != ResourceUse.Access.NEEDS) {
         resources.add(use.resource());
       }
       if (use.manages()
           && Set.of(Resource.PACKAGE, Resource.RUNNING_SERVICE).contains(use.resource().kind())) {
-        provided.add(name);
+        provided.add(ServiceStatus.stem(use.resource().name()));
       }
     }
     String text = Canonical.text(call.spec());

@@ -1,12 +1,13 @@
 package dev.plumb.project.playbook.read;
 
-import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.BuiltIn;
 import dev.plumb.module.internal.ChangesFacts;
 import dev.plumb.module.internal.MayEndPlay;
 import dev.plumb.module.internal.ReservedNames;
@@ -267,15 +268,7 @@ final class TaskReader {
   private boolean isYieldingModule(String name) {
     return !ReservedNames.MODULES.contains(name)
         && loading.modules().names().contains(name)
-        && loading
-            .modules()
-            .find(name)
-            .orElseThrow()
-            .module()
-            .info()
-            .spec()
-            .getName()
-            .startsWith("dev.plumb.builtin.");
+        && BuiltIn.hasSpec(loading.modules().find(name).orElseThrow().module().info().spec());
   }
 
   /** Returns and reports the key of a module that Ansible may have. */
