@@ -158,6 +158,7 @@ class ArchitectureTest {
           row(
               "builtin..",
               "The built-in modules, one package for each kind of thing managed",
+              "shell",
               "effect",
               "restore",
               "language.dialect",
@@ -463,6 +464,7 @@ class ArchitectureTest {
           row(
               "engine.services",
               "The services of a host before and after an apply",
+              "shell",
               "module.outage",
               "module.internal",
               "engine.handler",
@@ -478,6 +480,7 @@ class ArchitectureTest {
           row(
               "engine.validation",
               "Validators, in a view of a host with its pending files",
+              "shell",
               "module.internal",
               "engine.predict",
               "engine.session",
@@ -559,6 +562,7 @@ class ArchitectureTest {
           row(
               "engine.cluster",
               "One task of a cluster module on all its hosts",
+              "shell",
               "language.dialect",
               "module.internal",
               "engine.*",

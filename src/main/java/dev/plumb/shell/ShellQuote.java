@@ -2,6 +2,7 @@ package dev.plumb.shell;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Quotes words for a POSIX shell. */
 public final class ShellQuote {
@@ -35,7 +36,13 @@ public final class ShellQuote {
     return words.stream().map(ShellQuote::word).collect(Collectors.joining(" "));
   }
 
-  private static String quoted(String word) {
+  /** Joins words, each in quotes. */
+  public static String allQuoted(Stream<String> words) {
+    return words.map(ShellQuote::quoted).collect(Collectors.joining(" "));
+  }
+
+  /** Quotes one word, even a plain one. */
+  public static String quoted(String word) {
     return "'" + word.replace("'", "'\\''") + "'";
   }
 

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
@@ -98,7 +99,8 @@ record GitSpec(
 
   GitSpec {
     if (archive.filter(file -> !file.name().matches(".*\\.(zip|tar|tar\\.gz|tgz)")).isPresent()) {
-      throw Unsupported.limit("this \"archive\"; its name must end with .zip, .tar, .tar.gz or .tgz");
+      throw Unsupported.limit(
+          "this \"archive\"; its name must end with .zip, .tar, .tar.gz or .tgz");
     }
     if (bare && (separateGitDir.isPresent() || archive.isPresent() || verifyCommit)) {
       throw new IllegalArgumentException(
@@ -169,8 +171,7 @@ record GitSpec(
           "PLUMB_SIGNERS", gpgAllowlist.isEmpty() ? "any" : String.join("\n", gpgAllowlist));
     }
     List<String> ssh = new ArrayList<>(List.of("ssh -o BatchMode=yes"));
-    keyFile.ifPresent(
-        key -> ssh.add("-o IdentitiesOnly=yes -i '" + key.value().replace("'", "'\\''") + "'"));
+    keyFile.ifPresent(key -> ssh.add("-o IdentitiesOnly=yes -i " + ShellQuote.quoted(key.value())));
     if (acceptHostkey) {
       ssh.add("-o StrictHostKeyChecking=no");
     } else if (acceptNewhostkey) {

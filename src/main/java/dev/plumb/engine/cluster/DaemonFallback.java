@@ -1,9 +1,9 @@
 package dev.plumb.engine.cluster;
 
-import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.change.Change;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.session.Batch;
@@ -28,6 +28,7 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.StateFolder;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
@@ -42,7 +43,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -148,13 +148,12 @@ final class DaemonFallback<S extends Record, T> {
   private static Step confirmation(Daemon daemon) {
     Command condition = daemon.serving().condition();
     String serves =
-        Stream.of(
-                Stream.of("env"),
-                condition.environment().entrySet().stream().map(Object::toString),
-                condition.words().stream())
-            .flatMap(words -> words)
-            .map(word -> "'" + word.replace("'", "'\\''") + "'")
-            .collect(Collectors.joining(" "));
+        ShellQuote.allQuoted(
+            Stream.of(
+                    Stream.of("env"),
+                    condition.environment().entrySet().stream().map(Object::toString),
+                    condition.words().stream())
+                .flatMap(words -> words));
     return new Step.Run(
         command(CONFIRM, daemon, files(daemon)).withEnvironment(Map.of("SERVES", serves)));
   }

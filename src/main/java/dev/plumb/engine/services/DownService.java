@@ -1,12 +1,13 @@
 package dev.plumb.engine.services;
 
-import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.module.outage.ServiceCommands;
 import dev.plumb.module.outage.ServiceComparison;
 import dev.plumb.module.outage.ServiceStatus;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import java.util.Collections;
@@ -133,7 +134,7 @@ public final class DownService {
 
   /** The name of a unit can have backslashes, and a path anything. */
   private static String quoted(String word) {
-    return word.matches("[\\w@:./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return word.matches("[\\w@:./-]+") ? word : ShellQuote.quoted(word);
   }
 
   private String tasks(UnaryOperator<String> mask) {
@@ -166,7 +167,8 @@ public final class DownService {
     if (hasHiddenContent) {
       return "\nIts log is hidden, because it may quote what a task with no_log has written.";
     }
-    return "\n" + LogHeading.END_OF_LOG.text()
+    return "\n"
+        + LogHeading.END_OF_LOG.text()
         + indented(
             mask.apply(log)
                 .lines()

@@ -7,6 +7,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.ShellScript;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -22,7 +23,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -90,8 +90,8 @@ record HostView(
     return String.join(
         " ",
         edit.operation().name().toLowerCase(Locale.ROOT),
-        quoted(path),
-        quoted(edit.arguments().stream()),
+        ShellQuote.quoted(path),
+        ShellQuote.allQuoted(edit.arguments().stream()),
         escaped(edit.content()));
   }
 
@@ -107,7 +107,7 @@ record HostView(
       String staged = file.path().parent().child(STAGED + file.path().name()).value();
       words = words.map(word -> word.replace("%s", staged));
       call.append("stage ")
-          .append(quoted(Stream.of(file.path().value(), staged)))
+          .append(ShellQuote.allQuoted(Stream.of(file.path().value(), staged)))
           .append(pending ? "; " + call(file, staged) : "")
           .append(" && ");
     }
@@ -116,19 +116,23 @@ record HostView(
         .environment()
         .forEach(
             (name, value) ->
-                script.append("export ").append(quoted(name + "=" + value)).append('\n'));
+                script
+                    .append("export ")
+                    .append(ShellQuote.quoted(name + "=" + value))
+                    .append('\n'));
     command
         .folder()
         .ifPresent(
-            folder -> script.append("cd -- ").append(quoted(folder)).append(" || exit 127\n"));
-    script.append("exec ").append(quoted(words));
+            folder ->
+                script.append("cd -- ").append(ShellQuote.quoted(folder)).append(" || exit 127\n"));
+    script.append("exec ").append(ShellQuote.allQuoted(words));
     String user =
         validator.user().equals(viewer)
             ? "root"
             : validator
                 .user()
                 .user()
-                .map(name -> quoted(name.value()))
+                .map(name -> ShellQuote.quoted(name.value()))
                 .orElse("\"${SUDO_USER:-${DOAS_USER:-root}}\"");
     return call
         + "run %d %s %s %s || lacks"
@@ -141,14 +145,6 @@ record HostView(
 
   static Duration limit(Validator validator) {
     return validator.command().timeout().orElse(VALIDATOR_LIMIT);
-  }
-
-  private static String quoted(Stream<String> words) {
-    return words.map(HostView::quoted).collect(Collectors.joining(" "));
-  }
-
-  private static String quoted(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Returns any bytes as one word for {@code printf %b}. */

@@ -1,11 +1,11 @@
 package dev.plumb.builtin.docker.container;
 
 import dev.plumb.module.Arg;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** A container's health check: the argument {@code healthcheck}. */
 record Healthcheck(
@@ -33,10 +33,7 @@ record Healthcheck(
     return List.of(
         "CMD-SHELL",
         switch (test.getFirst()) {
-          case "CMD" ->
-              rest.stream()
-                  .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                  .collect(Collectors.joining(" "));
+          case "CMD" -> ShellQuote.allQuoted(rest.stream());
           case "CMD-SHELL" -> String.join(" ", rest);
           default -> String.join(",", test);
         });
