@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
@@ -516,7 +517,6 @@ class ArchitectureTest {
               "engine.lookahead",
               "Adds probes and changes of upcoming tasks to a request",
               "engine.trace",
-              "engine.login",
               "engine.session",
               "engine.predict",
               "engine.prepare",
@@ -557,6 +557,17 @@ class ArchitectureTest {
               "state",
               "remote",
               "json",
+              "value",
+              "diagnostic"),
+          row(
+              "engine.guard",
+              "The protections that each call passes",
+              "module.internal",
+              "engine.*",
+              "project.playbook",
+              "module",
+              "change",
+              "remote",
               "value",
               "diagnostic"),
           row(
@@ -823,6 +834,31 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
       slices().matching("dev.plumb.(**)").should().beFreeOfCycles();
+
+  /** A protection that one route calls by itself is missing on the others. */
+  @ArchTest
+  static final ArchRule routesNameNoGuard =
+      noClasses()
+          .that()
+          .haveNameMatching(
+              ".*\\.engine\\.task\\.(TaskRun|ModuleRun|HostTask|Turn|Proposal)(\\$.*)?")
+          .or()
+          .resideInAnyPackage("dev.plumb.engine.lookahead", "dev.plumb.engine.cluster")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              ".*\\.engine\\.(guard|login|hook|validation)\\..*"
+                  + "|.*\\.(DeadServices|Validations|DueValidations|RollingRepair)(\\$.*)?");
+
+  @ArchTest
+  static final ArchRule aCallGetsItsSessionInOnePlace =
+      constructors()
+          .that()
+          .areDeclaredIn("dev.plumb.engine.task.Turn")
+          .should()
+          .onlyBeCalled()
+          .byClassesThat()
+          .haveSimpleName("HostTask");
 
   /** The picture has the top-level packages, so its arrows all point down. */
   @ArchTest

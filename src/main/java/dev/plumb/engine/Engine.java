@@ -3,37 +3,17 @@ package dev.plumb.engine;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.files.LocalFiles;
-import dev.plumb.engine.handler.MarkerOwners;
 import dev.plumb.engine.hook.Confinement;
-import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.StaticChecks;
-import dev.plumb.engine.prepare.TagFilter;
-import dev.plumb.engine.prepare.TaskExpressions;
-import dev.plumb.engine.services.ServiceWatch;
 import dev.plumb.engine.session.Connector;
-import dev.plumb.engine.session.HostExecutor;
-import dev.plumb.engine.session.HostLock;
-import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
-import dev.plumb.engine.task.ChangeGate;
-import dev.plumb.engine.task.EventPublisher;
-import dev.plumb.engine.task.FactsGatherer;
 import dev.plumb.engine.task.HostRun;
-import dev.plumb.engine.task.InventoryUpdater;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
-import dev.plumb.engine.task.TaskMode;
-import dev.plumb.engine.task.Validations;
-import dev.plumb.engine.trace.Tracing;
-import dev.plumb.engine.undo.SavedRun;
-import dev.plumb.engine.undo.UndoRecorder;
-import dev.plumb.engine.vars.ConnectionOptions;
-import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.engine.vars.VariableOrigins;
 import dev.plumb.language.template.Templates;
@@ -48,15 +28,12 @@ import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -231,184 +208,33 @@ public final class Engine implements RunExecutor {
       RunHooks hooks,
       EventSink events,
       Connector connector) {
-    ConnectionOptions connection = options.connection();
-    connection.password().ifPresent(redaction::register);
-    connection.becomePassword().ifPresent(redaction::register);
-    boolean check = options.mode() == RunOptions.Mode.CHECK;
-    RunVars vars =
-        new RunVars(
-            inventory.current(),
-            playbooks,
-            options.extraVars(),
-            options.variables().withDefaults(defaults(inventory, options)),
-            check,
-            factNames);
-    vars.paths(this.templates.paths());
-    hooks.kept().ifPresent(vars::keep);
-    vars.hideCheckMode(() -> !hooks.guard().assumes(PlanGuard.Assumption.CHECK_MODE));
-    LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption, this.templates.paths());
-    hooks
-        .confinement()
-        .flatMap(Confinement::uses)
-        .ifPresent(
-            uses -> {
-              vars.follow(uses);
-              files.follow(uses::file);
-            });
-    Templates templates =
-        this.templates.checkingFiles(files::requireKnown).until(interruption::isRequested);
-    Preparer preparer =
-        new Preparer(
-            vars,
-            modules,
-            templates,
-            files,
-            redaction,
-            options.tags(),
-            connection,
-            options.probes(),
-            check || !hooks.guard().equals(PlanGuard.NONE),
-            hooks.repair().isPresent());
-    HostExecutor executor = new HostExecutor(options.forks(), interruption);
-    Instant began = clock.instant();
-    DriftTracker applied =
-        new DriftTracker(
-            hooks.checkout(),
-            new Event.RunStarted(EngineRun.runId(began), check ? "check" : "apply", began),
-            hooks.repair().isPresent(),
-            options.records().findsLeftovers(),
-            vars.inventorySize(),
-            redaction.withoutCredentials());
-
-    options
-        .records()
-        .part()
-        .ifPresent(part -> applied.ownership().continueAfter(part.earlierPlays(), part.plays()));
-    UndoRecorder undo =
-        new UndoRecorder(
-            applied,
-            redaction.withoutCredentials(),
-            options.records().keepUndo(),
-            began,
-            options.records().part().map(RecordOptions.Part::order),
-            options.extraVars());
-    if (!check
-        && hooks.repair().isEmpty()
-        && (options.records().keepUndo() > 0 || options.records().isGuarded())) {
-      hooks.checkout().ifPresent(_ -> undo.start(() -> undo.describe(SavedRun.APPLY, "")));
-    }
+    options.connection().password().ifPresent(redaction::register);
+    options.connection().becomePassword().ifPresent(redaction::register);
     inventory.current().hosts().forEach(host -> redaction.registerName(host.value()));
     playbooks.forEach(book -> book.plays().forEach(play -> redaction.registerName(play.name())));
-    EventPublisher publisher =
-        new EventPublisher(
-            events,
-            clock,
-            hooks.guard().expectsCredentials() ? redaction.withoutCredentials() : redaction,
-            preparer.hiddenArguments(),
-            options.diff(),
-            hooks.guard(),
-            hooks.calls(),
-            applied);
-
-    HostSessions sessions =
-        new HostSessions(
-            vars,
-            new ConnectionVars(vars, templates, connection, redaction),
-            connector,
-            executor,
-            interruption,
-            new HostLock.Settings(
-                connection.lock(), EngineRun.runId(began), publisher::publishBusy),
-            new Tracing(hooks.traces(), redaction),
-            hooks.memory().filter(_ -> options.probes().lookahead()));
+    RunParts parts = new RunParts(options, hooks, redaction, interruption, clock, clock.instant());
+    RunVars vars = parts.vars(playbooks, inventory, this.templates, factNames);
+    LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption, this.templates.paths());
+    hooks.confinement().flatMap(Confinement::uses).ifPresent(uses -> files.follow(uses::file));
+    Templates templates =
+        this.templates.checkingFiles(files::requireKnown).until(interruption::isRequested);
+    Preparer preparer = parts.preparer(vars, modules, templates, files);
+    TaskContext context = parts.tasks(vars, templates, preparer, factsModule(), connector, events);
     RunHosts hosts = new RunHosts();
-    FactsGatherer facts =
-        new FactsGatherer(factsModule(), vars, sessions, executor, options.probes().lookahead());
-    vars.factsSource(facts);
-    hooks
-        .confinement()
-        .ifPresent(test -> test.represented().forEach(host -> vars.host(host).factsDue(true)));
-    ServiceWatch services = new ServiceWatch();
-    if (!check && hooks.checkout().isPresent()) {
-      services.start(options.records().settle());
-    }
-    // A plan must not fail where its safe apply would continue.
-    if (check && hooks.inputs().needsAllFiles() && hooks.confinement().isEmpty()) {
-      services.dead().start();
-    }
-    TaskContext context =
-        new TaskContext(
-            new TaskMode(
-                check,
-                options.diff(),
-                options.verbosity(),
-                hooks.repair(),
-                options.records().safe() && !check),
-            preparer,
-            new TaskExpressions(vars, templates, redaction),
-            hooks.inputs(),
-            facts,
-            sessions,
-            executor,
-            interruption,
-            publisher,
-            new ChangeGate(hooks.guard(), hooks.journal(), hooks.confinement()),
-            applied,
-            undo,
-            new Validations(check && options.probes().validates()),
-            services,
-            new ConcurrentHashMap<>());
     return new EngineRun(
         this,
         playbooks,
         inventory,
         vars,
-        new PlayTargets(inventory, vars, templates, clock, preparer, sessions, options, hosts),
+        new PlayTargets(
+            inventory, vars, templates, clock, preparer, context.sessions(), options, hosts),
         clock,
-        began,
-        new PlayContext(
-            context,
-            hosts,
-            new InventoryUpdater(inventory, preparer.inputs(), publisher),
-            new MarkerOwners(
-                hooks.owner(),
-                context.expressions(),
-                () -> preparer.inputs().inventory().vars().keySet(),
-                publisher::warn),
-            options.forceHandlers(),
-            hooks.accepts()),
+        parts.began(),
+        parts.plays(context, hosts, inventory),
         modules,
         options,
         hooks.health(),
         hooks.follower().orElse(followers));
-  }
-
-  /** Returns variables of Ansible that the inventory and playbooks may override. */
-  private Map<String, Value> defaults(LiveInventory inventory, RunOptions options) {
-    TagFilter tags = options.tags();
-    Map<String, Value> defaults = new HashMap<>();
-    defaults.put(
-        "ansible_run_tags",
-        Value.texts(
-            tags.wanted().isEmpty() ? List.of("all") : tags.wanted().stream().sorted().toList()));
-    defaults.put("ansible_skip_tags", Value.texts(tags.unwanted().stream().sorted().toList()));
-    // As in Ansible, so that files that contain it do not change when a project moves to plumb.
-    defaults.put("ansible_managed", Value.text("Ansible managed"));
-    defaults.put("ansible_connection", Value.text(options.connection().local() ? "local" : "ssh"));
-    // Roles compare it before they use a keyword. plumb's have the meaning of this version.
-    defaults.put(
-        "ansible_version",
-        Value.object("full", "2.14.0", "string", "2.14.0", "major", 2, "minor", 14, "revision", 0));
-    defaults.put(RunOptions.VERBOSITY, Value.number(0));
-    defaults.put("ansible_playbook_python", Value.text("/usr/bin/python3"));
-    inventory
-        .folder()
-        .ifPresent(
-            folder ->
-                defaults.put(
-                    "inventory_dir", Value.text(templates.paths().absolute(folder).toString())));
-    defaults.putAll(options.variables().defaults());
-    return defaults;
   }
 
   private TaskModule<?, ?> factsModule() {

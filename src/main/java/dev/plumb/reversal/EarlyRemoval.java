@@ -150,7 +150,9 @@ record EarlyRemoval(EngineRun run, HostRun host, PruneRecords records) {
               each.watch.control(
                   "stop",
                   each.units.stream().filter(unit -> !each.spared.contains(unit)).toList()));
-      context().gate().lifted(() -> Restorations.of(run).run(RESTORE, List.of(work), run.plays()));
+      run.shared()
+          .hosts()
+          .takeBack(() -> Restorations.of(run).run(RESTORE, List.of(work), run.plays()));
       renames.forEach(each -> each.watch.control("start", each.replacement.formerUnits()));
       return !host.isFailed() && !context().interruption().isRequested();
     } finally {

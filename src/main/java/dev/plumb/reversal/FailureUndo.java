@@ -345,7 +345,7 @@ final class FailureUndo {
           changed.stream()
               .map(host -> new Restorations.Work(host, lastPlay(host, plays).orElse(last)))
               .toList();
-      context.gate().lifted(() -> undo(work, earlier, plan -> restore.accept(plan, work)));
+      run.shared().hosts().takeBack(() -> undo(work, earlier, plan -> restore.accept(plan, work)));
     }
   }
 

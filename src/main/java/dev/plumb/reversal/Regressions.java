@@ -11,6 +11,7 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.HostTests;
+import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TestRun;
 import dev.plumb.module.internal.AsksServers;
@@ -56,11 +57,12 @@ final class Regressions {
   }
 
   private final TaskContext context;
+  private final RunHosts all;
   private final Map<HostRun, Regression> found = new ConcurrentHashMap<>();
   private Optional<EngineRun> preflight = Optional.empty();
 
   Regressions(EngineRun run) {
-
+    this.all = run.shared().hosts();
     this.context = run.shared().tasks();
   }
 
@@ -190,7 +192,7 @@ final class Regressions {
             of(host)
                 .filter(test -> test.isRepeatable() && failsAlike(host, test))
                 .ifPresent(_ -> alike.add(host));
-    context.gate().lifted(() -> context.undo().without(() -> forEachTester(hosts, repeat)));
+    all.takeBack(() -> context.undo().without(() -> forEachTester(hosts, repeat)));
     return hosts.stream().filter(host -> alike.contains(tester(host))).toList();
   }
 

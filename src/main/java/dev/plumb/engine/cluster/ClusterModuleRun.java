@@ -15,6 +15,7 @@ import dev.plumb.engine.session.FileTextLoader;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.Proposal;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.UnknownCause;
@@ -43,6 +44,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Runs a cluster module: probes all hosts and plans round after round. A check plans each round on
@@ -210,9 +212,10 @@ final class ClusterModuleRun<S extends Record, T> {
               && !needed.stream().map(HostChange::change).allMatch(ChangeWords::startsDaemon)) {
             return progress.failedWithIsolated();
           }
-          Optional<Diagnostic> rejection = rejection(needed);
-          if (rejection.isPresent()) {
-            return progress.reportedOnce(Status.REFUSED, rejection.get());
+          Optional<Outcome> refusal =
+              needed.stream().flatMap(change -> proposal(change).refusal().stream()).findFirst();
+          if (refusal.isPresent()) {
+            return progress.endedBy(refusal.get());
           }
           if (!locked) {
             next = lockHosts();
@@ -324,17 +327,16 @@ final class ClusterModuleRun<S extends Record, T> {
 
   private ProbeResult<T> probe(ClusterProgress.Participant<S, T> member, Probe<T> further) {
     try {
-      return new ProbeResult.Read<>(member.host().session().probeFurther(member.call(), further));
+      return new ProbeResult.Read<>(member.session().probeFurther(member.call(), further));
     } catch (UnreachableException e) {
       return new ProbeResult.Unreachable<>(e.reason());
     }
   }
 
-  private Optional<Diagnostic> rejection(List<HostChange> needed) {
-    return needed.stream()
-        .map(change -> progress.participant(change.host()))
-        .flatMap(member -> context.gate().rejection(member.task(), member.call()).stream())
-        .findFirst();
+  private Proposal proposal(HostChange one) {
+    ClusterProgress.Participant<S, T> member = progress.participant(one.host());
+    return new Proposal(
+        member.turn(), List.of(one.change()), plannedActions, () -> records.call(member));
   }
 
   /**
@@ -351,7 +353,7 @@ final class ClusterModuleRun<S extends Record, T> {
             progress.participants().stream().filter(m -> !progress.isLost(m.name())).toList(),
             member -> {
               try {
-                member.host().session().lock(member.call().runAs());
+                member.session().lock(member.call().runAs());
               } catch (HostLockedException.OutdatedProbesException _) {
                 outdated.set(true);
               } catch (UnreachableException _) {
@@ -448,31 +450,25 @@ final class ClusterModuleRun<S extends Record, T> {
     SortedMap<HostName, StepsResult<T>> results = new ConcurrentSkipListMap<>();
     context
         .executor()
-        .runUntilBlocked(
-            group, one -> results.put(one.host(), execute(one.host(), one.change(), reprobe)));
+        .runUntilBlocked(group, one -> results.put(one.host(), execute(one, reprobe)));
     return results;
   }
 
-  private StepsResult<T> execute(HostName host, Change change, boolean reprobe) {
-    reportBusy(host, change.property(), change.describe());
-    ClusterProgress.Participant<S, T> member = progress.participant(host);
+  private StepsResult<T> execute(HostChange one, boolean reprobe) {
+    reportBusy(one.host(), one.change().property(), one.change().describe());
+    ClusterProgress.Participant<S, T> member = progress.participant(one.host());
     ModuleCall<S, T> call = member.call();
-    CallSteps steps =
-        new CallSteps(
-            member.notification().markerSteps(false), call.withEnvironment(change.steps()));
-    Batch batch =
-        reprobe
-            ? member.lookahead().batch(call, steps, Batch.Group.NONE, true)
-            : new Batch(call, steps, Batch.Group.NONE, List.of());
+    Function<CallSteps, Batch> request =
+        steps ->
+            reprobe
+                ? member.lookahead().batch(call, steps, Batch.Group.NONE, true)
+                : new Batch(call, steps, Batch.Group.NONE, List.of());
     try {
-      StepResults done =
-          context.send(
-              host, records.call(member), Optional.empty(), member.notification().markers(), batch);
+      StepResults done = proposal(one).send(Optional.empty(), member.notification(), request);
       Optional<ProbeResult<T>> after =
           reprobe && done.succeeded()
               ? Optional.of(new ProbeResult.Read<>(member.lookahead().reprobe(call)))
               : Optional.empty();
-      member.notification().markersWritten(done.ofMarkers());
       return done.succeeded()
           ? new StepsResult.Succeeded<>(after)
           : new StepsResult.Failed<>(Outcome.failed(done));
@@ -512,7 +508,6 @@ final class ClusterModuleRun<S extends Record, T> {
       CallSteps steps = CallSteps.withoutMarkers(member.call().withEnvironment(List.of(until)));
       StepResults done =
           member
-              .host()
               .session()
               .send(member.lookahead().batch(member.call(), steps, Batch.Group.NONE, true));
       if (done.isLost()) {
@@ -596,7 +591,7 @@ final class ClusterModuleRun<S extends Record, T> {
                   List.of(change.change()),
                   _ -> List.of(),
                   member.call(),
-                  member.host().session(),
+                  member.session(),
                   ShowsLines.Hints.NONE,
                   context.preparer().hiddenFiles(member.call(), change.host()))
               .getFirst()

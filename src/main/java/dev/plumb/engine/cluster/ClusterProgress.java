@@ -8,9 +8,11 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.task.HostRun;
-import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.Turn;
+import dev.plumb.engine.task.Withholding;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -112,9 +114,13 @@ final class ClusterProgress<S extends Record, T> {
 
   /** A host that is probed and may be changed. */
   record Participant<S extends Record, T>(
-      HostTask task, ModuleCall<S, T> call, Lookahead lookahead, Notification notification) {
+      Turn turn, ModuleCall<S, T> call, Lookahead lookahead, Notification notification) {
     HostRun host() {
-      return task.host();
+      return turn.host();
+    }
+
+    HostSession session() {
+      return turn.session();
     }
 
     HostName name() {
@@ -233,6 +239,12 @@ final class ClusterProgress<S extends Record, T> {
     return reportedOn(states.firstKey(), status, reason);
   }
 
+  Map<HostName, Outcome> endedBy(Outcome refusal) {
+    return refusal.problem().isPresent()
+        ? reportedOnce(refusal.status(), refusal.problem().get())
+        : outcomes(member -> changes.containsKey(member.name()) ? inSync(member) : refusal);
+  }
+
   Map<HostName, Outcome> reportedOn(HostName first, Status status, Diagnostic reason) {
     return outcomes(
         member ->
@@ -247,7 +259,7 @@ final class ClusterProgress<S extends Record, T> {
 
   /** Ends a repair whose next round is not drift. */
   Map<HostName, Outcome> withoutRepair() {
-    return changes.isEmpty() ? outcomes(_ -> Outcome.skipped(HostTask.NO_DRIFT)) : inSync();
+    return changes.isEmpty() ? outcomes(_ -> Withholding.NO_DRIFT) : inSync();
   }
 
   Map<HostName, Outcome> interrupted() {

@@ -22,7 +22,7 @@ record ClusterRecords<S extends Record, T>(
     Map<HostName, S> specs, ClusterProgress<S, T> progress, TaskContext context) {
 
   DriftTracker.Call call(ClusterProgress.Participant<S, T> member) {
-    return new DriftTracker.Call(member.host().session(), member.call(), specs, Findings.NONE);
+    return new DriftTracker.Call(member.session(), member.call(), specs, Findings.NONE);
   }
 
   private List<ClusterProgress.Participant<S, T>> reached() {

@@ -13,6 +13,7 @@ import dev.plumb.engine.task.MissedTasks.Unknown;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.Turn;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -359,12 +360,13 @@ public final class ClusterTaskRun {
     Map<HostAttempt, ClusterProgress.Participant<S, T>> members = new LinkedHashMap<>();
     for (HostAttempt each : asked.attempts()) {
       if (each.part.earlyEnd == null) {
+        Turn turn = each.task().turn(each.call, each.part.itemsAfter(index));
         members.put(
             each,
             new ClusterProgress.Participant<>(
-                each.task(),
+                turn,
                 (ModuleCall<S, T>) each.call,
-                each.task().lookahead(each.task().host().session(), each.part.itemsAfter(index)),
+                turn.lookahead(),
                 each.task().start(each.call)));
       }
     }
@@ -380,7 +382,7 @@ public final class ClusterTaskRun {
             && !context.mode().checks(instance)
             && mayRepair(members.keySet(), first);
     if (repairs) {
-      members.keySet().forEach(each -> each.task().release());
+      members.keySet().forEach(each -> each.task().withholding().release());
     }
     Map<HostName, Outcome> outcomes =
         repairs
@@ -411,7 +413,7 @@ public final class ClusterTaskRun {
     boolean differs = false;
     for (HostAttempt each : members) {
       Outcome outcome = Objects.requireNonNull(checked.get(each.part.name()));
-      if (outcome.status() != Status.OK && !each.task().mayRepair(outcome)) {
+      if (outcome.status() != Status.OK && !each.task().withholding().mayRepair(outcome)) {
         return false;
       }
       differs |= outcome.status() == Status.CHANGED;

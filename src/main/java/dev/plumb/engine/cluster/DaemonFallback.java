@@ -202,7 +202,7 @@ final class DaemonFallback<S extends Record, T> {
    */
   void copyIfMissing(HostName host) {
     ClusterProgress.Participant<S, T> member = progress.participant(host);
-    HostSession session = member.host().session();
+    HostSession session = member.session();
     RunAs user = member.call().runAs();
     Daemon daemon = daemon(host);
     try {
@@ -277,11 +277,7 @@ final class DaemonFallback<S extends Record, T> {
         CallSteps.withoutMarkers(member.call().withEnvironment(List.of(new Step.Run(command))));
     try {
       List<Exec> ended =
-          member
-              .host()
-              .session()
-              .send(new Batch(member.call(), steps, Batch.Group.NONE, List.of()))
-              .own();
+          member.session().send(new Batch(member.call(), steps, Batch.Group.NONE, List.of())).own();
       return !ended.isEmpty() && ended.getLast() instanceof Exec.Exited exited
           ? Optional.of(exited)
           : Optional.empty();
@@ -345,7 +341,7 @@ final class DaemonFallback<S extends Record, T> {
       return outcome;
     }
     ClusterProgress.Participant<S, T> member = progress.participant(host);
-    var pending = member.host().session().pendingChanges();
+    var pending = member.session().pendingChanges();
     Daemon daemon = daemon(host);
     Outcome predicted =
         outcome.status() != Status.OK

@@ -3,7 +3,6 @@ package dev.plumb.engine.lookahead;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.engine.login.LoginFiles;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -47,6 +46,10 @@ public final class ChangeGroup {
     boolean appliesDirectly(TaskInstance instance);
 
     boolean permits(ModuleCall<?, ?> call);
+
+    <S extends Record, T> boolean refuses(ModuleCall<S, T> call, T state, List<Change> changes);
+
+    boolean needsOwnRequest(ModuleCall<?, ?> call, Step step);
 
     /** Returns whether an include around a task has not begun yet. */
     boolean beginsInclude(TaskInstance instance);
@@ -191,7 +194,9 @@ public final class ChangeGroup {
     Optional<CallSteps> steps =
         switch (plan) {
           case Plan.InSync<T> _ -> Optional.of(CallSteps.withoutMarkers(List.of()));
-          case Plan.Needed<T>(List<Change> changes, T _) -> steps(call, changes);
+          case Plan.Needed<T>(List<Change> changes, T _) ->
+              steps(call, changes)
+                  .filter(_ -> planned.isEmpty() || !rules.refuses(call, state, changes));
           case Plan.Action<T> _, Plan.Waiting<T> _, Plan.Blocked<T> _, Plan.Refused<T> _ ->
               Optional.empty();
         };
@@ -238,7 +243,7 @@ public final class ChangeGroup {
       if (step instanceof Step.Write write) {
         bytes += write.content().size();
       }
-      if (step.splitsRequest() || LoginFiles.mayChange(step, call.runAs(), session.target())) {
+      if (step.splitsRequest() || rules.needsOwnRequest(call, step)) {
         return false;
       }
     }

@@ -7,6 +7,7 @@ import dev.plumb.engine.prepare.HiddenArguments;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.Machine;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.StoredFormat;
@@ -34,13 +35,12 @@ import java.util.stream.Stream;
  */
 public final class ServiceWatch {
 
-  /** By what all sessions with a machine share. */
-  private final Map<Object, ChangedMachine> machines = new ConcurrentHashMap<>();
+  private final Map<Machine, ChangedMachine> machines = new ConcurrentHashMap<>();
 
   private final Map<HostName, Set<ChangedMachine>> byHost = new ConcurrentHashMap<>();
 
   /** The machines on which a task with {@code no_log} keeps what plumb cannot mask in a log. */
-  private final Set<Object> withHiddenContent = ConcurrentHashMap.newKeySet();
+  private final Set<Machine> withHiddenContent = ConcurrentHashMap.newKeySet();
 
   private final DeadServices dead = new DeadServices(this);
   private volatile boolean isStarted;
@@ -48,7 +48,7 @@ public final class ServiceWatch {
   private volatile Keeper keeper = (_, _, listing) -> listing;
 
   /** By machine: the services that tasks have found stopped before its first change. */
-  private final Map<Object, Set<ServiceOrder>> stops = new ConcurrentHashMap<>();
+  private final Map<Machine, Set<ServiceOrder>> stops = new ConcurrentHashMap<>();
 
   /** Lets a host keep its first list. */
   public interface Keeper {
@@ -62,7 +62,7 @@ public final class ServiceWatch {
 
   private ChangedMachine machine(HostName name, HostSession session) {
     return machines.computeIfAbsent(
-        session.pendingChanges(),
+        session.machine(),
         key -> new ChangedMachine(name, session, () -> withHiddenContent.contains(key)));
   }
 
@@ -77,7 +77,7 @@ public final class ServiceWatch {
             earlier -> {
               ChangedMachine machine = machine(host, session);
               machine.continueAfter(as, earlier);
-              stops.getOrDefault(session.pendingChanges(), Set.of()).forEach(machine::add);
+              stops.getOrDefault(session.machine(), Set.of()).forEach(machine::add);
               machine.add(
                   new TaskEffect(
                       host,
@@ -190,18 +190,16 @@ public final class ServiceWatch {
   /** Notes the services that a call has found stopped, as it declares, also without a step. */
   public void verified(HostSession session, ModuleCall<?, ?> call) {
     if (HiddenArguments.hasUnknownContent(call)) {
-      withHiddenContent.add(session.pendingChanges());
+      withHiddenContent.add(session.machine());
     }
-    ChangedMachine machine = machines.get(session.pendingChanges());
+    ChangedMachine machine = machines.get(session.machine());
     for (ServiceOrder order :
         isStarted ? ServiceOrder.declaredStops(call.footprint()) : List.<ServiceOrder>of()) {
       ServiceOrder stop = TaskEffect.hasUserScope(call) ? TaskEffect.forUser(order) : order;
       if (machine != null && machine.hasServices()) {
         machine.add(stop);
       } else {
-        stops
-            .computeIfAbsent(session.pendingChanges(), _ -> ConcurrentHashMap.newKeySet())
-            .add(stop);
+        stops.computeIfAbsent(session.machine(), _ -> ConcurrentHashMap.newKeySet()).add(stop);
       }
     }
   }
@@ -228,8 +226,7 @@ public final class ServiceWatch {
 
   /** Returns the services of a machine before the run's first change, if there was one. */
   Optional<ServiceList> before(HostSession session) {
-    return Optional.ofNullable(machines.get(session.pendingChanges()))
-        .flatMap(ChangedMachine::before);
+    return Optional.ofNullable(machines.get(session.machine())).flatMap(ChangedMachine::before);
   }
 
   /** Returns the advice for the lines of a note of young services that has a newer format. */

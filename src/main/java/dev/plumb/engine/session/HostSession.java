@@ -40,7 +40,7 @@ import java.util.function.Supplier;
 public final class HostSession {
 
   private final HostName host;
-  private final PendingChanges pendingChanges;
+  private final Machine machine;
   private final MeteredHost remote;
   private final Optional<Target> target;
 
@@ -66,7 +66,7 @@ public final class HostSession {
       HostName host,
       MeteredHost remote,
       Optional<Target> target,
-      PendingChanges pendingChanges,
+      Machine machine,
       StepRunner runner,
       AtomicInteger globalStepCount,
       HostLock.Settings lock,
@@ -77,7 +77,7 @@ public final class HostSession {
     this.host = host;
     this.remote = remote;
     this.target = target;
-    this.pendingChanges = pendingChanges;
+    this.machine = machine;
     this.runner = runner;
     this.lock = new HostLock(host, remote, runner, lock);
     this.globalStepCount = globalStepCount;
@@ -126,7 +126,11 @@ public final class HostSession {
 
   /** Returns what earlier tasks of a check would change. */
   public PendingChanges pendingChanges() {
-    return pendingChanges;
+    return machine.pendingChanges;
+  }
+
+  public Machine machine() {
+    return machine;
   }
 
   /** Sends a probe with the next request that only reads, for a later {@link #query}. */

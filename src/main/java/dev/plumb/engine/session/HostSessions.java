@@ -47,7 +47,7 @@ public final class HostSessions {
   private final OutsideChanges outside = new OutsideChanges();
   private final AtomicInteger waitCount = new AtomicInteger();
   private final Map<HostName, FactsAccess> forFacts = new ConcurrentHashMap<>();
-  private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
+  private final Map<List<Object>, Machine> machines = new ConcurrentHashMap<>();
   private final Map<Target, HostSession> byTarget = new ConcurrentHashMap<>();
   private final Map<HostName, Object> delegationLocks = new ConcurrentHashMap<>();
   private final Map<Target, SharedConnection> connections = new ConcurrentHashMap<>();
@@ -160,19 +160,18 @@ public final class HostSessions {
 
   /** Returns what earlier tasks of a check would change for tasks delegated to localhost. */
   public PendingChanges pendingOnControlMachine() {
-    return pendingOn(new HostName("localhost"), Target.Kind.LOCAL, "");
+    return machine(new HostName("localhost"), Target.Kind.LOCAL, "").pendingChanges;
   }
 
-  private PendingChanges pendingOn(HostName host, Target.Kind kind, String machine) {
-    return pendingByMachine.computeIfAbsent(
-        List.of(host, kind, machine), _ -> new PendingChanges());
+  private Machine machine(HostName host, Target.Kind kind, String address) {
+    return machines.computeIfAbsent(List.of(host, kind, address), _ -> new Machine());
   }
 
   private HostSession to(Target target) {
-    String machine = target.kind() == Target.Kind.LOCAL ? "" : target.address();
-    PendingChanges pending = pendingOn(target.host(), target.kind(), machine);
+    String address = target.kind() == Target.Kind.LOCAL ? "" : target.address();
+    Machine machine = machine(target.host(), target.kind(), address);
     return byTarget.computeIfAbsent(
-        target, _ -> create(target.host(), connection(target), Optional.of(target), pending));
+        target, _ -> create(target.host(), connection(target), Optional.of(target), machine));
   }
 
   private RemoteHost connection(Target target) {
@@ -201,16 +200,16 @@ public final class HostSessions {
         host,
         new UnreachableHost(reason.diagnostics().getFirst()),
         Optional.empty(),
-        new PendingChanges());
+        new Machine());
   }
 
   private HostSession create(
-      HostName host, RemoteHost remote, Optional<Target> target, PendingChanges pending) {
+      HostName host, RemoteHost remote, Optional<Target> target, Machine machine) {
     return new HostSession(
         host,
         new MeteredHost(host, remote, tracing),
         target,
-        pending,
+        machine,
         runner,
         globalStepCount,
         lock,
@@ -220,7 +219,7 @@ public final class HostSessions {
             host,
             withSession.add(host) ? memory : Optional.empty(),
             () -> globalStepCount.get() + waitCount.get()),
-        outside.view(target.<Object>map(HostSessions::machine).orElse(host)));
+        outside.view(target.<Object>map(HostSessions::endpoint).orElse(host)));
   }
 
   /**
@@ -252,7 +251,7 @@ public final class HostSessions {
     outside.endTask();
   }
 
-  private static Object machine(Target target) {
+  private static Object endpoint(Target target) {
     return target.kind() == Target.Kind.LOCAL
         ? ""
         : List.of(target.address(), target.login().port());

@@ -72,7 +72,7 @@ final class CheckModeCalls {
         && (changes
             || (checked.status() == Status.UNKNOWN
                 && task.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)))) {
-      task.context().gate().guard().changesOnlyInApply();
+      task.context().plan().changesOnlyInApply();
     }
     if (changes) {
       return unknown("").with(checked.changes());

@@ -90,7 +90,7 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
     } catch (BadInputException _) {
       // The apply reports it, if it reaches the include.
     }
-    task.context().gate().guard().hasUnknownTasks();
+    task.context().plan().hasUnknownTasks();
     task.context().validations().addUnplanned(task, task.host().session(), List.of());
     task.host().addUnknownNames();
   }

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.ValidationResult.Kind;
 import dev.plumb.engine.predict.Impact;
-import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.Machine;
 import dev.plumb.engine.validation.ChangedHost;
 import dev.plumb.engine.validation.FutureHost;
 import dev.plumb.engine.validation.ValidatorVerdict;
@@ -35,7 +35,7 @@ final class DueValidations {
   private record Key(HostName host, String title) {}
 
   private final ValidationReport report;
-  private final Map<PendingChanges, ChangedHost> machines = new ConcurrentHashMap<>();
+  private final Map<Machine, ChangedHost> machines = new ConcurrentHashMap<>();
   private final Set<Key> judged = ConcurrentHashMap.newKeySet();
   private final Set<Key> open = ConcurrentHashMap.newKeySet();
   private final Set<HostName> averted = ConcurrentHashMap.newKeySet();
@@ -63,7 +63,7 @@ final class DueValidations {
   }
 
   private ChangedHost machine(HostSession session) {
-    return machines.computeIfAbsent(session.pendingChanges(), _ -> new ChangedHost(session));
+    return machines.computeIfAbsent(session.machine(), _ -> new ChangedHost(session));
   }
 
   boolean needsOwnTurn(HostRun host, ModuleCall<?, ?> call) {
@@ -76,19 +76,19 @@ final class DueValidations {
     return averted.contains(host);
   }
 
-  Outcome around(HostCall<?, ?> onHost, Impact impact, Supplier<Outcome> steps) {
-    TaskContext context = onHost.task().context();
-    ModuleCall<?, ?> call = onHost.call();
-    Source source = Validations.source(onHost.task(), call.noLog());
-    ChangedHost machine = machine(onHost.session());
-    machine.reachedBy(onHost.session(), call.runAs());
+  Outcome around(Turn turn, Impact impact, Supplier<Outcome> steps) {
+    TaskContext context = turn.task().context();
+    ModuleCall<?, ?> call = turn.call();
+    Source source = Validations.source(turn.task(), call.noLog());
+    ChangedHost machine = machine(turn.session());
+    machine.reachedBy(turn.session(), call.runAs());
     Task task = call.instance().task();
     if (!Validations.handlesFailure(task) && task.retry().isEmpty()) {
       List<ValidatorVerdict> verdicts = machine.beforeLoad(call, impact);
       verdicts.forEach(verdict -> report.replace(verdict, context));
       for (ValidatorVerdict verdict : verdicts) {
         if (verdict.result() == Kind.FAILED) {
-          if (context.services().wasUp(onHost.session(), ChangedHost.unitsOf(call, impact))) {
+          if (context.services().wasUp(turn.session(), ChangedHost.unitsOf(call, impact))) {
             averted.add(source.host());
           }
           return ValidationReport.failure(

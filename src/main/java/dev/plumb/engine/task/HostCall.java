@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
@@ -9,7 +10,6 @@ import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.prepare.HiddenFiles;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.FileTextLoader;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
@@ -40,12 +40,14 @@ import java.util.function.UnaryOperator;
 record HostCall<S extends Record, T>(
     ModuleCall<S, T> call, TaskModule<S, T> module, HostTask task, Lookahead lookahead) {
 
-  /**
-   * @param rest the following items of the same task
-   */
-  HostCall(
-      ModuleCall<S, T> call, TaskModule<S, T> module, HostTask task, List<PreparedTask.Item> rest) {
-    this(call, module, task, task.lookahead(task.session(call), rest));
+  HostCall(ModuleCall<S, T> call, TaskModule<S, T> module, Turn turn) {
+    this(call, module, turn.task(), turn.lookahead());
+  }
+
+  static <S extends Record, T> boolean isInSync(ModuleCall<S, T> call, Turn turn) {
+    return call.module() instanceof TaskModule<S, T> module
+        && new HostCall<>(call, module, turn).probe() instanceof Reading.Observed<T>(T state)
+        && module.plan(call.spec(), state) instanceof Plan.InSync<T>;
   }
 
   HostSession session() {

@@ -195,7 +195,7 @@ final class ModuleCheck<S extends Record, T> {
         || (isPromised && !call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE))) {
       return Optional.empty();
     }
-    if (pendingHere && !isPromised && !task.isWithheld()) {
+    if (pendingHere && !isPromised && !task.withholding().isWithheld()) {
       return Optional.of(
           Outcome.unknownUntilApply("an earlier task may change its output")
               .because(ResultCause.Kind.EARLIER_TASK));
@@ -240,7 +240,7 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   private Outcome probeAndPlan() {
-    boolean checksHealth = task.checksHealth(call);
+    boolean checksHealth = task.withholding().checksHealth(call);
     Optional<Outcome> outdated = checksHealth ? Optional.empty() : outdatedQuery();
     if (outdated.isPresent()) {
       if (validations.precedesApply()
@@ -291,7 +291,7 @@ final class ModuleCheck<S extends Record, T> {
                 default -> Optional.empty();
               };
         };
-    found.filter(Outcome::failed).ifPresent(_ -> task.markUnhealthy());
+    found.filter(Outcome::failed).ifPresent(_ -> task.withholding().markUnhealthy());
     return found;
   }
 
@@ -505,7 +505,7 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   private boolean assumes(PlanGuard.Assumption assumption) {
-    return task.context().gate().guard().assumes(assumption);
+    return task.context().plan().assumes(assumption);
   }
 
   /**
@@ -575,11 +575,11 @@ final class ModuleCheck<S extends Record, T> {
   private Outcome notRun() {
     if (task.context().mode().check()
         || !AnsibleRule.CHECKED_TASK_HAS_RESULT.appliesTo(call.instance().task().language())
-        || task.isWithheld()) {
+        || task.withholding().isWithheld()) {
       if (Query.isPossible(module, call.spec())) {
         task.host().unknowns().addNotRun(call.instance());
       }
-      task.cannotRun(RollingRepair.Reason.NOT_RUN);
+      task.withholding().cannotRun(RollingRepair.Reason.NOT_RUN);
       return Outcome.unknown("not run in a check").because(ResultCause.Kind.NOT_RUN);
     }
     return withoutOutput(Outcome.skipped("not run in a check"));

@@ -7,12 +7,9 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.Ownership;
 import dev.plumb.engine.drift.PathObserver;
-import dev.plumb.engine.event.Event;
-import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
-import dev.plumb.engine.handler.PlayHandlers;
 import dev.plumb.engine.lookahead.ChangeGroup;
 import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.predict.Impact;
@@ -23,7 +20,6 @@ import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.HostSession;
-import dev.plumb.engine.session.ResumableStep;
 import dev.plumb.engine.session.StepFailure;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.vars.HostVars;
@@ -33,7 +29,6 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.FetchesNewest;
-import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.Interactive;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
@@ -48,12 +43,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Applies a call of a task module: probes, plans, sends the steps and verifies the result. */
 final class ModuleRun<S extends Record, T> {
 
+  private final Turn turn;
   private final HostCall<S, T> onHost;
   private final ModuleCall<S, T> call;
   private final TaskModule<S, T> module;
@@ -84,7 +79,8 @@ final class ModuleRun<S extends Record, T> {
   /**
    * @param notification its markers are written to the host before a change
    */
-  ModuleRun(HostCall<S, T> onHost, Notification notification) {
+  ModuleRun(Turn turn, HostCall<S, T> onHost, Notification notification) {
+    this.turn = turn;
     this.onHost = onHost;
     this.call = onHost.call();
     this.module = onHost.module();
@@ -97,16 +93,13 @@ final class ModuleRun<S extends Record, T> {
   }
 
   Outcome apply() {
-    if (session.equals(host.session())) {
-      host.login().noteKeys(call);
-    }
     while (true) {
       try {
         loss = Loss.NONE;
         Outcome outcome = probeAndAct();
         if (loss != Loss.NONE && hasAnotherWorker()) {
           if (loss == Loss.ACTION) {
-            return ChangeGate.OUTCOME_UNKNOWN;
+            return Outcome.WORKER_LOST;
           }
           continue;
         }
@@ -167,14 +160,10 @@ final class ModuleRun<S extends Record, T> {
     return switch (plan) {
       case Plan.InSync<T> _ -> inSync(state, waited);
       case Plan.Needed<T>(var changes, _) ->
-          labelled(
-              validated(plan, state, () -> change(onHost.shown(changes, state), state)),
-              plan,
-              state,
-              true);
+          labelled(guarded(plan, changes, state), plan, state, true);
       case Plan.Action<T>(var changes, var verdict) ->
           labelled(
-              validated(plan, state, () -> action(onHost.shown(changes, state), state)),
+              guarded(plan, changes, state),
               plan,
               state,
               verdict == Plan.CheckVerdict.DUE && !(call.spec() instanceof FetchesNewest));
@@ -185,8 +174,17 @@ final class ModuleRun<S extends Record, T> {
     };
   }
 
-  private Outcome validated(Plan<T> plan, T state, Supplier<Outcome> steps) {
-    return context.validations().around(onHost, () -> Impact.of(call, module, state, plan), steps);
+  private Outcome guarded(Plan<T> plan, List<Change> changes, T state) {
+    Supplier<Impact> impact = () -> Impact.of(call, module, state, plan);
+    Supplier<Outcome> work =
+        () -> propose(onHost.shown(changes, state), plan instanceof Plan.Action, state);
+    return turn.through(work, (guard, inner) -> () -> guard.around(turn, impact, inner)).get();
+  }
+
+  private Outcome propose(List<Change> changes, boolean isAction, T state) {
+    Proposal own =
+        new Proposal(turn, changes, isAction, () -> DriftTracker.Call.of(session, call, state));
+    return own.refusal().orElseGet(() -> isAction ? action(own, state) : change(own, state));
   }
 
   /**
@@ -219,22 +217,10 @@ final class ModuleRun<S extends Record, T> {
   }
 
   /** Makes changes that a probe can find done, and verifies them. */
-  private Outcome change(List<Change> changes, T before) {
-    Optional<Outcome> rejected = rejection(changes, before);
-    if (rejected.isPresent()) {
-      return rejected.get();
-    }
-    CallSteps steps = beginSteps(changes);
-    // The lookahead prepares upcoming tasks, which is wasted if an earlier batch had these steps.
-    StepResults results =
-        session
-            .takeEarlyResults(call)
-            .orElseGet(() -> send(before, lookahead.batch(call, steps, group(before), true)));
+  private Outcome change(Proposal proposal, T before) {
+    List<Change> changes = proposal.changes();
+    StepResults results = send(proposal, before, true);
     Optional<Reading<T>> after = reprobe(results);
-    endSteps(results);
-    if (!results.isLost() && !results.steps().markers().equals(steps.markers())) {
-      notification.replaceMarkers();
-    }
     if (results.hasLostRelay() || results.own().stream().anyMatch(Exec::exitedWithZero)) {
       made = changes;
     }
@@ -248,10 +234,7 @@ final class ModuleRun<S extends Record, T> {
     if (after.get() instanceof Reading.Observed<T>(T state)) {
       recordApplied(before, state, changes);
       onHost.updateFacts();
-      context
-          .undo()
-          .verified(
-              new DriftTracker.Owner(session, call.runAs()), onHost.probed(before), changes, state);
+      recordForUndo(before, state, changes);
     }
     Outcome changed = changed(results, changes, before);
     return changed.failed() || isJob(results)
@@ -260,50 +243,31 @@ final class ModuleRun<S extends Record, T> {
   }
 
   /** Makes changes that no probe can find done. */
-  private Outcome action(List<Change> changes, T before) {
-    Optional<Outcome> instead =
-        rejection(changes, before).or(() -> context.gate().beginAction(host.name(), call, session));
-    if (instead.isPresent()) {
-      return instead.get();
-    }
+  private Outcome action(Proposal proposal, T before) {
+    List<Change> changes = proposal.changes();
     boolean compares = task.has(ModuleTrait.COMPARES_STATES);
     boolean reprobes =
         compares || (task.register().isPresent() && !(module instanceof OpaqueModule));
-    StepResults results =
-        send(before, lookahead.batch(call, beginSteps(changes), Batch.Group.NONE, reprobes));
+    StepResults results = send(proposal, before, reprobes);
     Optional<T> after =
         reprobes && reprobe(results).orElse(null) instanceof Reading.Observed<T>(T state)
             ? Optional.of(state)
             : Optional.empty();
-    endSteps(results);
     if (results.hasLostRelay()) {
       // The next run would repeat a restart too.
       boolean isRestart = call.instance().isHandler() && !task.has(ModuleTrait.TAKES_COMMAND_LINE);
       loss =
-          isRestart || ChangeGate.isRepeatable(task) || task.neverChanges()
-              ? Loss.REPEATABLE
-              : Loss.ACTION;
+          isRestart || task.isRepeatable() || task.neverChanges() ? Loss.REPEATABLE : Loss.ACTION;
     }
     if (!results.succeeded()) {
       notification.stepsFailed(false);
       return stepsFailed(results, changes, before);
     }
-    context.gate().endAction(host.name(), call);
-    after
-        .filter(_ -> compares)
-        .ifPresent(
-            state ->
-                context
-                    .undo()
-                    .verified(
-                        new DriftTracker.Owner(session, call.runAs()),
-                        onHost.probed(before),
-                        changes,
-                        state));
+    after.filter(_ -> compares).ifPresent(state -> recordForUndo(before, state, changes));
     DriftTracker.Call done =
         new DriftTracker.Call(session, call, Map.of(), isJob(results) ? Findings.NONE : fetched());
     context.applied().succeeded(done, changes);
-    context.applied().declareHandlers(done, notification.handlers(), this::rendered);
+    context.applied().declareHandlers(done, notification.handlers(), turn.task()::stableValues);
     Outcome changed = changed(results, changes, before);
     if (changed.failed() || isJob(results)) {
       return changed;
@@ -354,56 +318,7 @@ final class ModuleRun<S extends Record, T> {
     };
   }
 
-  private StepResults send(T before, Batch batch) {
-    return context.send(
-        host.name(),
-        DriftTracker.Call.of(session, call, before),
-        Optional.of(onHost.probed(before)),
-        notification.markers(),
-        batch);
-  }
-
-  /** Another run may have applied the thing since a repair checked it. */
-  private Optional<Outcome> withheldRepair(List<Change> changes, T state) {
-    DriftTracker applied = context.applied();
-    DriftTracker.Call found = DriftTracker.Call.of(session, call, state);
-    applied.readUnderLock(found);
-    applied.determineOrigins(found, changes, true, context.events()::warn);
-    // After a wait, no check has found these changes.
-    boolean isDrift = onHost.task().mayRepair(Outcome.of(Status.CHANGED, false).with(changes));
-    Optional<Task> pending =
-        applied.pendingHandler(found, notification.handlers(), this::rendered).filter(_ -> isDrift);
-    pending.ifPresent(
-        handler ->
-            context
-                .events()
-                .warn(
-                    Diagnostic.warning(
-                        "Drift not repaired",
-                        handler.location().place(),
-                        "The repair of \"%s\" would run this handler, which is new or edited. Apply the playbook."
-                            .formatted(task.name()))));
-    if (!isDrift || pending.isPresent()) {
-      applied.forget(changes);
-    }
-    return isDrift
-        ? pending.map(
-            _ ->
-                Outcome.unknown("the drift stays until the playbook is applied")
-                    .because(ResultCause.Kind.NOT_REPAIRED))
-        : Optional.of(Outcome.skipped(HostTask.NO_DRIFT));
-  }
-
-  private Optional<Outcome> rejection(List<Change> changes, T state) {
-    Optional<Outcome> withheld =
-        context.mode().repairs(call.instance()) ? withheldRepair(changes, state) : Optional.empty();
-    return Housekeeping.isAll(changes)
-        ? withheld
-        : withheld.or(() -> context.gate().rejection(onHost.task(), call).map(Outcome::refused));
-  }
-
-  /** Saves what the steps may destroy, the facts and the login, and returns the steps to send. */
-  private CallSteps beginSteps(List<Change> changes) {
+  private StepResults send(Proposal proposal, T before, boolean reprobes) {
     HostVars changed = call.delegate().map(context.sessions()::vars).orElse(host.vars());
     // As in Ansible, the facts that later tasks use are from before the change.
     if (changed.needsFactsBeforeChange()) {
@@ -411,48 +326,24 @@ final class ModuleRun<S extends Record, T> {
     }
     changed.noteChange(!task.neverChanges());
     onHost.task().outcomes().changing();
-    List<Step> markers = notification.markerSteps(call.delegate().isPresent());
-    List<Step> steps = call.steps(changes);
-    if (session.equals(host.session())) {
-      host.login()
-          .before(session, call, steps)
-          .map(Event.Warned::new)
-          .ifPresent(context.events()::publish);
-      steps = host.login().adopt(context.sessions(), session, call, steps);
-    }
-    if (task.has(TaskFlag.SURVIVES_LOST_CONNECTION) && !session.isLocal()) {
-      steps = steps.stream().map(ResumableStep::of).toList();
-    }
-    Optional<Step> job =
-        isInBackground() ? BackgroundJob.start(steps, task.language()) : Optional.empty();
-    return new CallSteps(markers, job.map(List::of).orElse(steps));
+    StepResults results =
+        proposal.send(
+            Optional.of(onHost.probed(before)),
+            notification,
+            steps -> lookahead.batch(call, steps, group(proposal, before), reprobes));
+    isGrouped = results.grouped();
+    return results;
   }
 
-  private Batch.Group group(T before) {
-    return isRepeated
+  private Batch.Group group(Proposal first, T before) {
+    return isRepeated || first.isAction()
         ? Batch.Group.NONE
-        : ChangeGroup.after(
-            call,
-            module,
-            before,
-            lookahead,
-            new GroupRules(host, context, onHost.task().handlers()));
+        : ChangeGroup.after(call, module, before, lookahead, new GroupRules(turn.task()));
   }
 
   /** Returns the state after steps, unless one failed. */
   private Optional<Reading<T>> reprobe(StepResults results) {
     return results.succeeded() ? Optional.of(lookahead.reprobe(call)) : Optional.empty();
-  }
-
-  private void endSteps(StepResults results) {
-    isGrouped = results.grouped();
-    if (session.isLocal() || task.has(ModuleTrait.READS_LOCAL_FILES)) {
-      context.preparer().inputs().forgetLocalFiles();
-    }
-    notification.markersWritten(results.ofMarkers());
-    if (session.equals(host.session())) {
-      host.login().after(context.sessions(), session, call);
-    }
   }
 
   private Outcome stepsFailed(StepResults results, List<Change> changes, T before) {
@@ -478,16 +369,12 @@ final class ModuleRun<S extends Record, T> {
                 onHost.probed(after).with(observed.after()),
                 changes,
                 notification.markers()));
-    context.applied().declareHandlers(found, notification.handlers(), this::rendered);
+    context.applied().declareHandlers(found, notification.handlers(), turn.task()::stableValues);
   }
 
-  private List<?> rendered(TaskInstance handler) {
-    // A repair compares only the values that an apply has recorded, so it can render all.
-    Predicate<String> isResult =
-        context.applied().findsLeftovers()
-            ? host.coverage().unreached()::varies
-            : _ -> context.mode().repair().isEmpty();
-    return context.expressions().stableValues(handler, host.vars(), isResult);
+  private void recordForUndo(T before, T after, List<Change> changes) {
+    DriftTracker.Owner owner = new DriftTracker.Owner(session, call.runAs());
+    context.undo().verified(owner, onHost.probed(before), changes, after);
   }
 
   private boolean isJob(StepResults results) {
@@ -554,7 +441,8 @@ final class ModuleRun<S extends Record, T> {
 
   private Outcome await(Step until, Diagnostic timeoutReason, T before) {
     long start = System.nanoTime();
-    if (until instanceof Step.Reconnect reconnect && staysLockedOut(reconnect, start)) {
+    if (until instanceof Step.Reconnect reconnect
+        && !turn.guards().allMatch(guard -> guard.allowsReconnect(turn, reconnect))) {
       return withElapsed(onHost.failed(timeoutReason, before, List.of()), start);
     }
     CallSteps steps = CallSteps.withoutMarkers(call.withEnvironment(List.of(until)));
@@ -571,21 +459,6 @@ final class ModuleRun<S extends Record, T> {
     };
   }
 
-  /** Waits for a login beside the open connection, which the undo of a safe apply may need. */
-  private boolean staysLockedOut(Step.Reconnect wait, long start) {
-    long deadline = start + wait.delay().plus(wait.timeout()).toNanos();
-    while (context.mode().isSafe()
-        && session.equals(host.session())
-        && host.login().newLogin().isLost(context.sessions(), session, call.instance().play())) {
-      if (System.nanoTime() > deadline || context.interruption().isRequested()) {
-        return true;
-      }
-      // Each rejected login counts towards a penalty of sshd.
-      context.sessions().pause(Duration.ofSeconds(7));
-    }
-    return false;
-  }
-
   /** Adds the whole seconds of a wait to its result. */
   private static Outcome withElapsed(Outcome outcome, long start) {
     return outcome.with(
@@ -593,32 +466,44 @@ final class ModuleRun<S extends Record, T> {
   }
 
   /** Lets upcoming tasks join a change only as they would run by themselves. */
-  private record GroupRules(HostRun host, TaskContext context, PlayHandlers handlers)
-      implements ChangeGroup.Rules {
+  private record GroupRules(HostTask task) implements ChangeGroup.Rules {
 
     @Override
     public boolean appliesDirectly(TaskInstance instance) {
-      return !context.mode().checks(instance)
-          && !context.mode().diffs(instance)
-          && context.mode().repair().isEmpty();
+      return !task.context().mode().checks(instance) && !task.context().mode().diffs(instance);
     }
 
     @Override
     public boolean permits(ModuleCall<?, ?> call) {
-      return context.gate().rejection(host.name(), call).isEmpty()
-          && !context.services().dead().holdsBack(host.name(), call)
-          && !context.validations().needsOwnTurn(host, call)
-          && !context.interceptors().containsKey(host.name());
+      Turn early = task.turn(call, List.of());
+      return early.guards().allMatch(guard -> guard.allowsEarly(early))
+          && !task.context().interceptors().containsKey(task.host().name());
+    }
+
+    @Override
+    public <S extends Record, T> boolean refuses(
+        ModuleCall<S, T> call, T state, List<Change> changes) {
+      Turn early = task.turn(call, List.of());
+      return new Proposal(
+              early, changes, false, () -> DriftTracker.Call.of(early.session(), call, state))
+          .refusal()
+          .isPresent();
+    }
+
+    @Override
+    public boolean needsOwnRequest(ModuleCall<?, ?> call, Step step) {
+      Turn turn = task.turn(call, List.of());
+      return turn.guards().anyMatch(guard -> guard.needsOwnRequest(turn, step));
     }
 
     @Override
     public boolean beginsInclude(TaskInstance instance) {
-      return instance.isIncludedOn(host.vars()).isEmpty();
+      return instance.isIncludedOn(task.host().vars()).isEmpty();
     }
 
     @Override
     public List<Step> markerSteps(ModuleCall<?, ?> call) {
-      return handlers.notification(call, host).markerSteps(false);
+      return task.handlers().notification(call, task.host()).markerSteps(false);
     }
   }
 }

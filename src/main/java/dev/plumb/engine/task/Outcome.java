@@ -50,6 +50,14 @@ public record Outcome(
               "The task needs more memory than plumb has, for example for a large file or"
                   + " output, or for the values that a loop collects."));
 
+  public static final Outcome WORKER_LOST =
+      refused(
+          Diagnostic.error(
+              "Outcome unknown",
+              "The worker that ran this task was lost before it recorded the result. The task is"
+                  + " not repeated, because no probe can find out whether it is done. Check the"
+                  + " host, then run the playbook again. If the task can be repeated, add:\n    retry: safe"));
+
   public Outcome {
     changes = List.copyOf(changes);
   }

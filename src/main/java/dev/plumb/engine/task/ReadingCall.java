@@ -24,7 +24,7 @@ record ReadingCall(HostTask task, int index, PreparedTask.Item item) {
       return checked.with(Status.SKIPPED);
     }
     if (onlyReads()) {
-      task.context().gate().guard().onlyReads(task.host().name(), task.instance());
+      task.context().plan().onlyReads(task.host().name(), task.instance());
     }
     return checked;
   }

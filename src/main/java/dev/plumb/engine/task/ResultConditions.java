@@ -26,6 +26,9 @@ final class ResultConditions {
 
   /** Applies {@code failed_when} and {@code changed_when}. */
   Outcome evaluate(ModuleCall<?, ?> call, Outcome outcome) {
+    if (outcome.failed() && on.task().neverFails()) {
+      on.context().confinement().ifPresent(test -> test.hidesFailure(on.host().name(), on.task()));
+    }
     return applyChangedWhen(
         call,
         applyFailedWhen(

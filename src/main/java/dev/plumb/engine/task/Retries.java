@@ -123,7 +123,7 @@ public final class Retries {
 
   /** Returns the outcome after the last attempt. */
   public Outcome afterLastTry(ModuleCall<?, ?> call, Outcome outcome) {
-    if (on.task().retry().isEmpty() && !task.isUnhealthy()) {
+    if (on.task().retry().isEmpty() && !task.withholding().isUnhealthy()) {
       return outcome;
     }
     Optional<String> doubt = task.doubt();
@@ -131,7 +131,8 @@ public final class Retries {
       if (doubt.isEmpty()) {
         return outcome.failed() || !isUnmet(call, outcome) ? outcome : unmet(outcome);
       }
-      if (!(task.isUnhealthy() && outcome.status() == Status.FAILED) && !isUnmet(call, outcome)) {
+      if (!(task.withholding().isUnhealthy() && outcome.status() == Status.FAILED)
+          && !isUnmet(call, outcome)) {
         return outcome;
       }
     } catch (UnknownValueException e) {

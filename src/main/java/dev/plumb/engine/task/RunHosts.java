@@ -18,6 +18,7 @@ public final class RunHosts {
   private final RollingRepair repair = new RollingRepair();
   private final ObservedChanges observed = new ObservedChanges();
   private volatile boolean havePendingChange;
+  private volatile boolean isTakingBack;
 
   public HostRun computeIfAbsent(HostName name, Function<HostName, HostRun> added) {
     return hosts.computeIfAbsent(name, added);
@@ -39,6 +40,21 @@ public final class RunHosts {
   /** Records that a task would change one of the hosts. */
   public void addPendingChange() {
     havePendingChange = true;
+  }
+
+  /** Does work that takes changes back, which no plan has. No task may run meanwhile. */
+  public void takeBack(Runnable work) {
+    boolean wasTakingBack = isTakingBack;
+    isTakingBack = true;
+    try {
+      work.run();
+    } finally {
+      isTakingBack = wasTakingBack;
+    }
+  }
+
+  public boolean isTakingBack() {
+    return isTakingBack;
   }
 
   MadeChanges madeChanges(HostSession session) {

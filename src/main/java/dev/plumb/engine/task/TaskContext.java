@@ -1,17 +1,16 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.hook.Confinement;
 import dev.plumb.engine.hook.InputObserver;
+import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.services.ServiceWatch;
-import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
-import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.undo.UndoRecorder;
-import dev.plumb.restore.ProbedCall;
 import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Map;
@@ -28,32 +27,14 @@ public record TaskContext(
     HostExecutor executor,
     Interruption interruption,
     EventPublisher events,
-    ChangeGate gate,
+    List<Guard> guards,
+    PlanGuard plan,
+    Optional<Confinement> confinement,
     DriftTracker applied,
     UndoRecorder undo,
     Validations validations,
     ServiceWatch services,
     Map<HostName, CallInterceptor> interceptors) {
-
-  /**
-   * Sends the steps of a task with all their bookkeeping.
-   *
-   * @param found empty for a cluster module
-   * @param handlers the markers of those that the first call notifies
-   */
-  public StepResults send(
-      HostName host,
-      DriftTracker.Call first,
-      Optional<ProbedCall<?, ?>> found,
-      List<String> handlers,
-      Batch batch) {
-    return services.around(
-        host,
-        first.session(),
-        batch,
-        handlers,
-        frame -> undo.send(host, first, found, handlers, batch, frame, events::warn));
-  }
 
   /** Returns the same services for a task that no report has. */
   TaskContext silent() {
@@ -67,7 +48,9 @@ public record TaskContext(
         executor,
         interruption,
         events.silent(),
-        gate,
+        guards,
+        plan,
+        confinement,
         applied,
         undo,
         validations,

@@ -25,6 +25,10 @@ public record TaskMode(
     return instance.task().inherited().options().diff().orElse(diff);
   }
 
+  boolean isRepair() {
+    return repair.isPresent();
+  }
+
   /** Returns whether a task may change nothing but drift. */
   public boolean repairs(TaskInstance instance) {
     return repair.isPresent() && !instance.isHandler();

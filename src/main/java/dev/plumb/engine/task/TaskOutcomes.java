@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.hook.Confinement;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.FileTextLoader;
@@ -247,7 +248,8 @@ public final class TaskOutcomes {
   }
 
   private Excuse fail(Outcome end) {
-    if (on.context().gate().passesOver(on.host().name(), on.task())) {
+    Optional<Confinement> test = on.context().confinement().filter(_ -> !on.task().isGuarded());
+    if (test.isPresent() && test.get().continuesAfter(on.host().name(), on.task())) {
       return Excuse.IGNORED;
     }
     failure = Optional.of(end);

@@ -2,16 +2,13 @@ package dev.plumb.engine.task;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.ProblemKind;
-import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.engine.services.DeadServices;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleTrait;
@@ -21,7 +18,6 @@ import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.TimedResult;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
-import dev.plumb.state.Reading;
 import dev.plumb.value.Heap;
 import dev.plumb.value.Value;
 import java.time.LocalDateTime;
@@ -103,11 +99,7 @@ public final class TaskRun {
     return switch (item) {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) -> Outcome.skipped(why);
       case PreparedTask.Item.Deferred deferred -> {
-        task.cannotRun(RollingRepair.Reason.NOT_PREPARED);
-        context
-            .services()
-            .dead()
-            .addUnknown(task.host().name(), task.instance().task().location().place());
+        context.guards().forEach(guard -> guard.deferred(task));
         yield new DeferredCall(task, index, deferred).outcome();
       }
       case PreparedTask.Item.Invalid(Optional<Value> _, List<Diagnostic> problems) ->
@@ -118,61 +110,18 @@ public final class TaskRun {
                       new PreparedTask.Item.Deferred(item.item(), problems.getFirst().summary()))
                   .outcome()
               : task.ifReached(Outcome.invalid(problems));
-      case PreparedTask.Item.Ready(ModuleCall<?, ?> call) ->
-          context
-              .gate()
-              .leftOut(call, task)
-              .or(() -> heldBack(call, rest))
-              .orElseGet(() -> unlessPostponed(call, intercepted(call, rest)));
+      case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> {
+        Turn turn = task.turn(call, rest);
+        yield turn.beforeProbe().orElseGet(() -> turn.ended(intercepted(turn)));
+      }
     };
   }
 
-  private Outcome intercepted(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
+  private Outcome intercepted(Turn turn) {
     CallInterceptor interceptor = context.interceptors().get(task.host().name());
     return interceptor == null
-        ? runWithRetries(call, rest)
-        : interceptor.around(call, () -> runWithRetries(call, rest));
-  }
-
-  private Optional<Outcome> heldBack(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
-    DeadServices dead = context.services().dead();
-    if (task.checks() || !dead.holdsBack(task.host().name(), call)) {
-      return Optional.empty();
-    }
-    if (isDoneCommand(call, rest)) {
-      dead.addDone(task.host().name(), call);
-    } else {
-      dead.addPostponed(task.host().name(), call);
-    }
-    return Optional.of(
-        Outcome.unknown("postponed, because it may depend on an earlier postponed task")
-            .because(ResultCause.Kind.POSTPONED));
-  }
-
-  private <S extends Record, T> boolean isDoneCommand(
-      ModuleCall<S, T> call, List<PreparedTask.Item> rest) {
-    return call.isChangingCommand()
-        && call.module() instanceof TaskModule<S, T> module
-        && new HostCall<>(call, module, task, rest).probe() instanceof Reading.Observed<T>(T state)
-        && module.plan(call.spec(), state) instanceof Plan.InSync<T>;
-  }
-
-  private Outcome unlessPostponed(ModuleCall<?, ?> call, Outcome outcome) {
-    if (outcome.status() != Status.FAILED || outcome.problem().isEmpty() || !call.needsHost()) {
-      return outcome;
-    }
-    Diagnostic problem = outcome.problem().get();
-    return context
-        .services()
-        .dead()
-        .postpone(task.host().name(), task.session(call), call)
-        .map(
-            service ->
-                Outcome.unknown(
-                        "postponed, because %s is down. %s: %s"
-                            .formatted(service, problem.summary(), problem.detail()))
-                    .because(ResultCause.Kind.POSTPONED))
-        .orElse(outcome);
+        ? runWithRetries(turn)
+        : interceptor.around(turn.call(), () -> runWithRetries(turn));
   }
 
   /** Returns whether a file or variable may be missing only because a check leaves tasks out. */
@@ -181,22 +130,22 @@ public final class TaskRun {
         || (task.host().hasUnknownNames() && ProblemKind.UNDEFINED_VARIABLE.matches(problem));
   }
 
-  private Outcome runWithRetries(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
-    Outcome outcome = attempt(call, rest);
+  private Outcome runWithRetries(Turn turn) {
+    ModuleCall<?, ?> call = turn.call();
+    Outcome outcome = attempt(call, turn);
     int retries = task.retries().limit(call);
     for (int tries = 1; tries <= retries && task.retries().needsRetry(call, outcome); tries++) {
       task.retries().pauseBeforeRetry(call, retries - tries + 1);
       if (context.interruption().isRequested()) {
         return outcome;
       }
-      outcome = attempt(call, rest);
+      outcome = attempt(call, turn);
     }
     return task.retries().afterLastTry(call, outcome);
   }
 
-  private <S extends Record, T> Outcome attempt(
-      ModuleCall<S, T> call, List<PreparedTask.Item> rest) {
-    if (call.instance().task().has(ModuleTrait.STOPS_HOST) && task.session(call).isLocal()) {
+  private <S extends Record, T> Outcome attempt(ModuleCall<S, T> call, Turn turn) {
+    if (call.instance().task().has(ModuleTrait.STOPS_HOST) && turn.session().isLocal()) {
       return Outcome.refused(
           Diagnostic.error(
               "Host is the control machine",
@@ -208,13 +157,16 @@ public final class TaskRun {
     return switch (call.module()) {
       case TaskModule<S, T> module -> {
         Notification notification = task.start(call);
-        HostCall<S, T> onHost = new HostCall<>(call, module, task, rest);
+        HostCall<S, T> onHost = new HostCall<>(call, module, turn);
         if (!context.preparer().looksAhead()) {
           onHost.session().renewShells();
         }
         LocalDateTime start = context.events().now();
-        Outcome outcome =
-            InventoryUpdater.asInAnsible(checkOrApply(onHost, notification), task, call);
+        Outcome found =
+            task.withholding()
+                .checkFirst(onHost)
+                .orElseGet(() -> checkOrApply(turn, onHost, notification));
+        Outcome outcome = InventoryUpdater.asInAnsible(found, task, call);
         if (!task.checks()) {
           discardOutdated(call, outcome);
         }
@@ -271,27 +223,11 @@ public final class TaskRun {
     return outcome;
   }
 
-  private Outcome checkOrApply(HostCall<?, ?> onHost, Notification notification) {
-    if (task.isWithheld()) {
-      // A repair leaves pending changes out, so the call may lack what one of them provides.
-      ModuleCheck<?, ?> check = new ModuleCheck<>(onHost, true, true);
-      Outcome checked = check.outcome();
-      task.releaseIfDrifted(checked);
-      check.foundWait().ifPresent(wait -> task.releaseToWait(wait.holdsNow()));
-      if (task.checks()) {
-        return checked;
-      }
-    } else if (task.obstacle().isPresent()) {
-      // A handler that an earlier run left pending. Its marker stays.
-      return Outcome.refused(
-          Diagnostic.error(
-              "Earlier batch may not be healthy",
-              "A repair runs no handler now. Apply the playbook."));
-    }
+  private Outcome checkOrApply(Turn turn, HostCall<?, ?> onHost, Notification notification) {
     return task.checks()
         ? new ModuleCheck<>(onHost, task.host().hasPendingChange(), hosts.havePendingChange())
             .outcome()
-        : apply(new ModuleRun<>(onHost, notification), onHost.call());
+        : apply(new ModuleRun<>(turn, onHost, notification), onHost.call());
   }
 
   /** Hosts that delegate to the same one take turns: each must probe what the others changed. */

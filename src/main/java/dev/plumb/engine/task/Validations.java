@@ -2,11 +2,11 @@ package dev.plumb.engine.task;
 
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.engine.predict.Impact;
-import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.Machine;
 import dev.plumb.engine.validation.FutureHost;
 import dev.plumb.engine.validation.ValidatorVerdict;
 import dev.plumb.engine.validation.ViewEntry.Source;
@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 public final class Validations {
 
   private final boolean isEnabled;
-  private final Map<PendingChanges, FutureHost> machines = new ConcurrentHashMap<>();
+  private final Map<Machine, FutureHost> machines = new ConcurrentHashMap<>();
   private final ValidationReport report = new ValidationReport();
 
   /** In a safe apply. */
@@ -72,8 +72,8 @@ public final class Validations {
   }
 
   /** Sends the steps of a call in an apply, unless a service would load files that it rejects. */
-  Outcome around(HostCall<?, ?> onHost, Supplier<Impact> impact, Supplier<Outcome> steps) {
-    return due.isEmpty() ? steps.get() : due.get().around(onHost, impact.get(), steps);
+  public Outcome around(Turn turn, Supplier<Impact> impact, Supplier<Outcome> steps) {
+    return due.isEmpty() ? steps.get() : due.get().around(turn, impact.get(), steps);
   }
 
   /**
@@ -107,12 +107,12 @@ public final class Validations {
   }
 
   /** Returns whether a validator must see the host before a call changes it. */
-  boolean needsOwnTurn(HostRun host, ModuleCall<?, ?> call) {
+  public boolean needsOwnTurn(HostRun host, ModuleCall<?, ?> call) {
     return due.isPresent() && due.get().needsOwnTurn(host, call);
   }
 
   private FutureHost machine(HostSession session) {
-    return machines.computeIfAbsent(session.pendingChanges(), _ -> new FutureHost(session));
+    return machines.computeIfAbsent(session.machine(), _ -> new FutureHost(session));
   }
 
   static Source source(HostTask task, boolean hidden) {
@@ -277,7 +277,7 @@ public final class Validations {
         context,
         "pending",
         // A test on twins has neither option.
-        context.gate().confinement().isPresent()
+        context.confinement().isPresent()
             ? ""
             : apply.isPresent()
                 ? "\nIf the files are right, apply them with --no-safe."

@@ -273,4 +273,8 @@ public record Task(
         declaredReadOnly,
         otherInclude);
   }
+
+  public boolean isRepeatable() {
+    return inherited().options().retry() == ExecutionOptions.Repetition.SAFE;
+  }
 }

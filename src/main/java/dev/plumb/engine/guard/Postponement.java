@@ -1,0 +1,60 @@
+package dev.plumb.engine.guard;
+
+import dev.plumb.engine.event.ResultCause;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.services.DeadServices;
+import dev.plumb.engine.task.Guard;
+import dev.plumb.engine.task.HostTask;
+import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.Turn;
+import dev.plumb.module.TaskModule;
+import java.util.Optional;
+
+/** Passes over the calls that need a dead service, so that the run reaches its repair. */
+public record Postponement(DeadServices dead) implements Guard {
+
+  @Override
+  public boolean covers(Turn turn) {
+    return turn.call().module() instanceof TaskModule;
+  }
+
+  @Override
+  public boolean allowsEarly(Turn turn) {
+    return !dead.holdsBack(turn.host().name(), turn.call());
+  }
+
+  @Override
+  public void deferred(HostTask task) {
+    dead.addUnknown(task.host().name(), task.instance().task().location().place());
+  }
+
+  @Override
+  public Optional<Outcome> beforeProbe(Turn turn) {
+    if (turn.task().checks() || !dead.holdsBack(turn.host().name(), turn.call())) {
+      return Optional.empty();
+    }
+    if (turn.call().isChangingCommand() && turn.isInSync()) {
+      dead.addDone(turn.host().name(), turn.call());
+    } else {
+      dead.addPostponed(turn.host().name(), turn.call());
+    }
+    return Optional.of(postponed("it may depend on an earlier postponed task"));
+  }
+
+  @Override
+  public Outcome ended(Turn turn, Outcome outcome) {
+    if (outcome.status() != Status.FAILED
+        || outcome.problem().isEmpty()
+        || !turn.call().needsHost()) {
+      return outcome;
+    }
+    String why = outcome.problem().get().summary() + ": " + outcome.problem().get().detail();
+    return dead.postpone(turn.host().name(), turn.session(), turn.call())
+        .map(service -> postponed(service + " is down. " + why))
+        .orElse(outcome);
+  }
+
+  private static Outcome postponed(String why) {
+    return Outcome.unknown("postponed, because " + why).because(ResultCause.Kind.POSTPONED);
+  }
+}

@@ -1,0 +1,61 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.engine.predict.Impact;
+import dev.plumb.engine.session.StepResults;
+import dev.plumb.remote.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A protection that each call passes, in the order of these methods. Must be thread-safe. */
+public interface Guard {
+
+  /** Returns whether the guard is asked about a call. A gap needs a reason in docs/routes.md. */
+  boolean covers(Turn turn);
+
+  /**
+   * Returns whether a call may be sent with an earlier one. Of the rest, only refusal precedes
+   * that.
+   */
+  boolean allowsEarly(Turn turn);
+
+  /** Notes a task whose condition or arguments are unknown, so that it makes no call. */
+  default void deferred(HostTask task) {}
+
+  /** Returns the outcome of a call that must not reach its host, also in a check. */
+  default Optional<Outcome> beforeProbe(Turn turn) {
+    return Optional.empty();
+  }
+
+  /** Surrounds the next four methods, for a module that plans for one host. */
+  default Outcome around(Turn turn, Supplier<Impact> impact, Supplier<Outcome> change) {
+    return change.get();
+  }
+
+  /** Returns the outcome of changes that must not be made. It can be asked more than once. */
+  default Optional<Outcome> refusal(Proposal proposal) {
+    return Optional.empty();
+  }
+
+  /** Saves what steps may destroy, and returns the steps to send. */
+  default List<Step> begin(Turn turn, List<Step> steps) {
+    return steps;
+  }
+
+  /** Returns whether a step must not share a request with those of other calls. */
+  default boolean needsOwnRequest(Turn turn, Step step) {
+    return false;
+  }
+
+  default void sent(Proposal proposal, StepResults results) {}
+
+  /** Returns whether a call may give up its connection. It can wait as long as the step would. */
+  default boolean allowsReconnect(Turn turn, Step.Reconnect step) {
+    return true;
+  }
+
+  /** Returns the outcome of a call after its last attempt. */
+  default Outcome ended(Turn turn, Outcome outcome) {
+    return outcome;
+  }
+}
