@@ -48,11 +48,13 @@ public record RunHooks(
     List<Playbook> health,
     Optional<KeptValues> kept) {
 
+  static final Predicate<String> ALL_TASKS = _ -> true;
+
   /** Runs all tasks and follows nothing. */
   public static final RunHooks NONE = new Builder().build();
 
   private static final class Builder {
-    Predicate<String> accepts = _ -> true;
+    Predicate<String> accepts = ALL_TASKS;
     PlanGuard guard = PlanGuard.NONE;
     InputObserver inputs = InputObserver.NONE;
     Optional<ActionJournal> journal = Optional.empty();

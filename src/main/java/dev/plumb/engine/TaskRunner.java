@@ -258,7 +258,9 @@ public final class TaskRunner {
   }
 
   boolean needsAllHosts(TaskInstance instance) {
-    return instance.runsOnce()
+    // The user answers for all hosts.
+    return !shared.accepts().equals(RunHooks.ALL_TASKS)
+        || instance.runsOnce()
         || instance.task().inherited().options().throttle().isPresent()
         || instance.task().has(ModuleTrait.CONTROLS_PLAY)
         || instance.task().has(ModuleTrait.CHANGES_INVENTORY)
