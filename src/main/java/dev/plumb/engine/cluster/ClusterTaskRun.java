@@ -103,11 +103,13 @@ public final class ClusterTaskRun {
   private static final class HostAttempt {
     private final HostPart part;
     private final ModuleCall<?, ?> call;
+    private final Turn turn;
     private Outcome outcome = Outcome.skipped(Outcome.INTERRUPTED);
 
-    private HostAttempt(HostPart part, ModuleCall<?, ?> call) {
+    private HostAttempt(HostPart part, Turn turn) {
       this.part = part;
-      this.call = call;
+      this.turn = turn;
+      this.call = turn.call();
     }
 
     private HostTask task() {
@@ -293,7 +295,11 @@ public final class ClusterTaskRun {
       }
       case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> {
         asked.calls().put(part.name(), call);
-        asked.attempts().add(new HostAttempt(part, call));
+        Turn turn = part.task.turn(call, part.itemsAfter(index));
+        turn.beforeProbe()
+            .ifPresentOrElse(
+                outcome -> part.itemEnded(index, outcome),
+                () -> asked.attempts().add(new HostAttempt(part, turn)));
       }
     }
   }
@@ -360,7 +366,7 @@ public final class ClusterTaskRun {
     Map<HostAttempt, ClusterProgress.Participant<S, T>> members = new LinkedHashMap<>();
     for (HostAttempt each : asked.attempts()) {
       if (each.part.earlyEnd == null) {
-        Turn turn = each.task().turn(each.call, each.part.itemsAfter(index));
+        Turn turn = each.turn;
         members.put(
             each,
             new ClusterProgress.Participant<>(

@@ -8,7 +8,6 @@ import dev.plumb.engine.task.Guard;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.Turn;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.TaskModule;
 import java.util.Optional;
 
 /** Leaves out the calls of a test that would reach a real host. Their results are unknown. */
@@ -16,7 +15,7 @@ public record Twins(Confinement confinement) implements Guard {
 
   @Override
   public boolean covers(Turn turn) {
-    return turn.call().module() instanceof TaskModule && turn.call().needsHost();
+    return turn.call().needsHost();
   }
 
   @Override
