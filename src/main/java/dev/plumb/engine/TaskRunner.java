@@ -86,7 +86,7 @@ public final class TaskRunner {
               clusterModule.get(),
               on.stream().map(host -> task(instance, host)).toList(),
               hostsNotProbed(instance, Set.copyOf(on)),
-              shared.hosts(),
+              throttle(instance, on),
               context)
           .run();
     } else if (instance.runsOnce()) {

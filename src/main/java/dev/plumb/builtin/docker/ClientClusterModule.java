@@ -4,11 +4,13 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -25,7 +27,7 @@ import java.util.function.Function;
 
 /** As {@link ClientModule}, for a module that plans all hosts together. */
 public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
-    ClusterModule<S, T> module) implements BlockedByHosts<S, T>, Observes<S> {
+    ClusterModule<S, T> module) implements BlockedByHosts<S, T>, Observes<S>, IndependentHosts {
 
   @Override
   public ModuleInfo<S> info() {
@@ -113,5 +115,10 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
   @Override
   public Footprint outputs(S spec) {
     return Observes.of(module).outputs(spec);
+  }
+
+  @Override
+  public boolean hasIndependentHosts(Language language, Value arguments) {
+    return IndependentHosts.of(module, language, arguments);
   }
 }

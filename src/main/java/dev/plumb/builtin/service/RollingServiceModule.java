@@ -12,6 +12,7 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -32,7 +33,7 @@ import java.util.TreeMap;
 /** Runs a service on several hosts that need no quorum, and restarts one at a time. */
 public final class RollingServiceModule
     implements RunsDaemon<RollingServiceModule.Spec, RollingServiceModule.State>,
-        BlockedByHosts<RollingServiceModule.Spec, RollingServiceModule.State> {
+        BlockedByHosts<RollingServiceModule.Spec, RollingServiceModule.State>, IndependentHosts {
 
   record Spec(
       @Arg(doc = "The systemd service.", example = "http-proxy") UnitName name,

@@ -60,6 +60,7 @@ final class ClusterModuleRun<S extends Record, T> {
   private final ClusterRecords<S, T> records;
   private final Optional<DaemonFallback<S, T>> fallback;
   private final BooleanSupplier isolatesFailures;
+  private final int concurrency;
   private boolean locked;
 
   /** Whether a host has failed after a change or a wait. The same change could break the others. */
@@ -90,7 +91,9 @@ final class ClusterModuleRun<S extends Record, T> {
       Collection<ClusterProgress.Participant<S, T>> members,
       RunHosts hosts,
       TaskContext context,
-      BooleanSupplier isolatesFailures) {
+      BooleanSupplier isolatesFailures,
+      int concurrency) {
+    this.concurrency = Math.min(concurrency, context.executor().parallelism());
     this.isolatesFailures = isolatesFailures;
     this.module = module;
     this.specs = specs;
@@ -416,7 +419,7 @@ final class ClusterModuleRun<S extends Record, T> {
    * task's own timeout is meant for a host that has the link to itself.
    */
   private List<HostChange> firstGroup(List<HostChange> changes) {
-    int most = Math.min(ConcurrentSteps.MAX_HOSTS, context.executor().parallelism());
+    int most = Math.min(ConcurrentSteps.MAX_HOSTS, concurrency);
     Set<HostName> group = new HashSet<>();
     for (HostChange change : changes) {
       List<Step> steps = change.change().steps();
@@ -523,7 +526,8 @@ final class ClusterModuleRun<S extends Record, T> {
   }
 
   private void reportBusy(HostName host, String hidden, String doing) {
-    context.events().publishBusy(host, progress.participant(host).call().noLog() ? hidden : doing);
+    ClusterProgress.Participant<S, T> member = progress.participant(host);
+    context.events().publishBusy(member.host().name(), member.call().noLog() ? hidden : doing);
   }
 
   /** Probes all hosts but those that were probed after their steps. */

@@ -124,7 +124,7 @@ final class ClusterProgress<S extends Record, T> {
     }
 
     HostName name() {
-      return host().name();
+      return turn.target();
     }
   }
 

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.prepare.HostChoice;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -11,26 +12,23 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.MissedTasks.Unknown;
 import dev.plumb.engine.task.Outcome;
-import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.Turn;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a task of a cluster module on all its hosts, with its loop and retries. Item {@code i} is
+ * Runs a task of a cluster module on all its hosts, with its loop. Item {@code i} is
  * planned over the hosts that have an item {@code i}.
  */
 public final class ClusterTaskRun {
@@ -43,7 +41,8 @@ public final class ClusterTaskRun {
   private final ClusterModule<?, ?> module;
   private final List<HostPart> parts;
   private final List<HostRun> out;
-  private final RunHosts hosts;
+  private final HostChoice choice;
+  private final int concurrency;
   private final TaskContext context;
   private boolean hasWarned;
 
@@ -99,23 +98,8 @@ public final class ClusterTaskRun {
     }
   }
 
-  /** A host with an item of the loop, and the outcome of the last attempt. */
-  private static final class HostAttempt {
-    private final HostPart part;
-    private final ModuleCall<?, ?> call;
-    private final Turn turn;
-    private Outcome outcome = Outcome.skipped(Outcome.INTERRUPTED);
-
-    private HostAttempt(HostPart part, Turn turn) {
-      this.part = part;
-      this.turn = turn;
-      this.call = turn.call();
-    }
-
-    private HostTask task() {
-      return part.task;
-    }
-  }
+  /** A host with an item of the loop. */
+  private record HostAttempt(HostPart part, ClusterCall.Caller caller) {}
 
   /** Why the arguments on a host are unknown. */
   private record UnknownCall(HostName host, String why) {}
@@ -139,19 +123,21 @@ public final class ClusterTaskRun {
   /**
    * @param tasks the hosts that are still in the play
    * @param out the play's other hosts, which have the task but are not probed
+   * @param concurrency how many hosts may change at the same time
    */
   public ClusterTaskRun(
       TaskInstance instance,
       ClusterModule<?, ?> module,
       List<HostTask> tasks,
       List<HostRun> out,
-      RunHosts hosts,
+      int concurrency,
       TaskContext context) {
     this.instance = instance;
     this.module = module;
     this.parts = tasks.stream().map(HostPart::new).toList();
     this.out = out;
-    this.hosts = hosts;
+    this.choice = new HostChoice(module, instance.task());
+    this.concurrency = concurrency;
     this.context = context;
   }
 
@@ -179,8 +165,9 @@ public final class ClusterTaskRun {
               .because(ResultCause.Kind.OTHER_HOST));
     } else if (!asked.attempts().isEmpty()) {
       try {
-        runWithRetries(asked, index);
-        asked.attempts().forEach(each -> each.part.itemEnded(index, each.outcome));
+        choice.warnings().forEach(context.events()::warn);
+        ClusterCall.run(module, asked.attempts().stream().map(HostAttempt::caller).toList(), asked.calls(), concurrency);
+        asked.attempts().forEach(each -> each.part.itemEnded(index, each.caller.outcome));
       } catch (BadInputException e) {
         asked.end(index, Outcome.invalid(e.diagnostics()));
       }
@@ -299,7 +286,7 @@ public final class ClusterTaskRun {
         turn.beforeProbe()
             .ifPresentOrElse(
                 outcome -> part.itemEnded(index, outcome),
-                () -> asked.attempts().add(new HostAttempt(part, turn)));
+                () -> asked.attempts().add(new HostAttempt(part, new ClusterCall.Caller(turn))));
       }
     }
   }
@@ -332,98 +319,4 @@ public final class ClusterTaskRun {
         .findFirst();
   }
 
-  private void runWithRetries(ItemCalls asked, int index) {
-    attempt(module, asked, index);
-    int retries = 0;
-    for (HostAttempt each : asked.attempts()) {
-      retries = Math.max(retries, each.task().retries().limit(each.call));
-    }
-    for (int left = retries; left > 0; left--) {
-      Optional<HostAttempt> unhappy =
-          asked.attempts().stream()
-              .filter(each -> each.part.earlyEnd == null)
-              .filter(each -> each.task().retries().needsRetry(each.call, each.outcome))
-              .findFirst();
-      if (unhappy.isEmpty()) {
-        break;
-      }
-      unhappy.get().task().retries().pauseBeforeRetry(unhappy.get().call, left);
-      if (context.interruption().isRequested()) {
-        return;
-      }
-      attempt(module, asked, index);
-    }
-    asked
-        .attempts()
-        .forEach(
-            each -> each.outcome = each.task().retries().afterLastTry(each.call, each.outcome));
-  }
-
-  @SuppressWarnings("unchecked") // One task has one module, so all its units are of its types.
-  private <S extends Record, T> void attempt(ClusterModule<S, T> one, ItemCalls asked, int index) {
-    SortedMap<HostName, S> specs = new TreeMap<>();
-    asked.calls().forEach((host, call) -> specs.put(host, ((ModuleCall<S, T>) call).spec()));
-    Map<HostAttempt, ClusterProgress.Participant<S, T>> members = new LinkedHashMap<>();
-    for (HostAttempt each : asked.attempts()) {
-      if (each.part.earlyEnd == null) {
-        Turn turn = each.turn;
-        members.put(
-            each,
-            new ClusterProgress.Participant<>(
-                turn,
-                (ModuleCall<S, T>) each.call,
-                turn.lookahead(),
-                each.task().start(each.call)));
-      }
-    }
-    ClusterModuleRun<S, T> attempt =
-        new ClusterModuleRun<>(
-            one, specs, members.values(), hosts, context, this::isolatesFailures);
-    Map<HostName, Outcome> first =
-        members.keySet().stream().allMatch(each -> each.task().checks())
-            ? attempt.check()
-            : attempt.apply();
-    boolean repairs =
-        context.mode().repairs(instance)
-            && !context.mode().checks(instance)
-            && mayRepair(members.keySet(), first);
-    if (repairs) {
-      members.keySet().forEach(each -> each.task().withholding().release());
-    }
-    Map<HostName, Outcome> outcomes =
-        repairs
-            ? new ClusterModuleRun<>(
-                    one, specs, members.values(), hosts, context, this::isolatesFailures)
-                .apply()
-            : first;
-    members.forEach(
-        (each, member) -> {
-          Outcome outcome = Objects.requireNonNull(outcomes.get(member.name()));
-          each.outcome =
-              Outcome.catching(
-                  () -> each.task().evaluate(member.call(), outcome, member.notification()));
-          if (each.outcome.status() == Status.UNREACHABLE) {
-            each.part.earlyEnd = each.outcome;
-          }
-        });
-  }
-
-  private boolean isolatesFailures() {
-    return context
-        .expressions()
-        .isTrue("plumb_isolate_failures", instance, parts.getFirst().task.host().vars());
-  }
-
-  /** Returns whether a check found drift to repair, and nothing else. */
-  private static boolean mayRepair(Set<HostAttempt> members, Map<HostName, Outcome> checked) {
-    boolean differs = false;
-    for (HostAttempt each : members) {
-      Outcome outcome = Objects.requireNonNull(checked.get(each.part.name()));
-      if (outcome.status() != Status.OK && !each.task().withholding().mayRepair(outcome)) {
-        return false;
-      }
-      differs |= outcome.status() == Status.CHANGED;
-    }
-    return differs;
-  }
 }

@@ -319,6 +319,13 @@ public final class Preparer {
                     : Optional.empty());
   }
 
+  /** Returns whether a task acts on its own hosts in spite of {@code delegate_to}. */
+  public boolean ignoresDelegate(TaskInstance instance) {
+    return clusterModule(instance)
+        .filter(module -> new HostChoice(module, instance.task()).needsAllMembers())
+        .isPresent();
+  }
+
   /** One task on one host. */
   private final class Preparation {
 
@@ -479,7 +486,7 @@ public final class Preparer {
       Optional<HostName> delegate =
           delegateName
               .map(name -> delegate(name, scope))
-              .filter(other -> !other.equals(host.host()));
+              .filter(other -> !other.equals(host.host()) && !ignoresDelegate(instance));
       DelegatedCopy implied =
           delegateName.isPresent() ? DelegatedCopy.of(task, entry.module()) : DelegatedCopy.NONE;
       if (task.has(ModuleTrait.USES_OWN_HOST) && delegate.isPresent()) {

@@ -13,7 +13,6 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.language.dialect.AnsibleRule;
-import dev.plumb.module.ClusterModule;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.internal.Reconnects;
 import dev.plumb.project.playbook.TaskFlag;
@@ -132,8 +131,7 @@ public final class HostTask {
   }
 
   public Turn turn(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
-    HostSession session = call.module() instanceof ClusterModule ? host().session() : session(call);
-    return new Turn(this, call, session, rest);
+    return new Turn(this, call, session(call), rest);
   }
 
   /** Starts an attempt of a call; returns what notifies the handlers if it changes the host. */

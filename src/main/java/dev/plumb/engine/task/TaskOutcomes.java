@@ -113,6 +113,7 @@ public final class TaskOutcomes {
               .inherited()
               .options()
               .delegateTo()
+              .filter(_ -> !on.context().preparer().ignoresDelegate(on.instance()))
               .flatMap(name -> on.preview(name, vars))
               .filter(name -> !(name instanceof Value.Null))
               .map(Value::toString)

@@ -4,6 +4,7 @@ import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -20,6 +21,11 @@ public record Turn(
 
   public HostRun host() {
     return task.host();
+  }
+
+  /** Returns the host on which the call acts. */
+  public HostName target() {
+    return call.delegate().orElse(host().name());
   }
 
   public TaskContext context() {

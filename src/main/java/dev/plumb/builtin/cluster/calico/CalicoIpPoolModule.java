@@ -11,6 +11,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.IpNetwork;
@@ -24,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Maintains a pool from which Calico assigns addresses to containers on all hosts. */
-public final class CalicoIpPoolModule implements ClusterModule<CalicoIpPoolSpec, PoolsState> {
+public final class CalicoIpPoolModule implements ClusterModule<CalicoIpPoolSpec, PoolsState>, IndependentHosts {
 
   @Override
   public ModuleInfo<CalicoIpPoolSpec> info() {

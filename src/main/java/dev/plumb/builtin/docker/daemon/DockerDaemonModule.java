@@ -8,6 +8,7 @@ import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.remote.Step;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
 public final class DockerDaemonModule
     implements BlockedByHosts<DaemonSpec, DaemonState>,
         RunsDaemon<DaemonSpec, DaemonState>,
-        Observes<DaemonSpec> {
+        Observes<DaemonSpec>, IndependentHosts {
 
   @Override
   public ModuleInfo<DaemonSpec> info() {

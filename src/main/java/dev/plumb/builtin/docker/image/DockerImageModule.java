@@ -9,6 +9,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * from there to the others.
  */
 public final class DockerImageModule
-    implements BlockedByHosts<ImageSpec, ImageState>, Observes<ImageSpec> {
+    implements BlockedByHosts<ImageSpec, ImageState>, Observes<ImageSpec>, IndependentHosts {
 
   private static final String DIGEST =
       """

@@ -12,6 +12,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -30,7 +31,7 @@ import java.util.TreeSet;
  * on each host if it is local.
  */
 public final class DockerNetworkModule
-    implements BlockedByHosts<NetworkSpec, NetworkState>, Observes<NetworkSpec> {
+    implements BlockedByHosts<NetworkSpec, NetworkState>, Observes<NetworkSpec>, IndependentHosts {
 
   @Override
   public ModuleInfo<NetworkSpec> info() {

@@ -11,6 +11,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 
 /** Maintains a service of a docker swarm, through one of the managers among the task's hosts. */
 public final class DockerSwarmServiceModule
-    implements ClusterModule<SwarmServiceSpec, SwarmServiceState>, Observes<SwarmServiceSpec> {
+    implements ClusterModule<SwarmServiceSpec, SwarmServiceState>, Observes<SwarmServiceSpec>, IndependentHosts {
 
   @Override
   public ModuleInfo<SwarmServiceSpec> info() {

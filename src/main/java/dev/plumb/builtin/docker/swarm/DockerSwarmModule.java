@@ -6,11 +6,13 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -27,7 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Manages the nodes of a docker swarm. */
-public final class DockerSwarmModule implements BlockedByHosts<SwarmSpec, SwarmState> {
+public final class DockerSwarmModule implements BlockedByHosts<SwarmSpec, SwarmState>, IndependentHosts {
 
   @Override
   public ModuleInfo<SwarmSpec> info() {
@@ -55,6 +57,14 @@ public final class DockerSwarmModule implements BlockedByHosts<SwarmSpec, SwarmS
             state instanceof SwarmState.Unavailable(DockerInspection why, boolean _)
                 ? Optional.of(DockerInspection.explain(why))
                 : Optional.empty());
+  }
+
+  /** Ansible's task acts on one node. The arguments that only plumb has describe a whole swarm. */
+  @Override
+  public boolean hasIndependentHosts(Language language, Value arguments) {
+    return AnsibleRule.SWARM_FOR_EACH_HOST.appliesTo(language)
+        && !(arguments instanceof Value.Entries named
+            && Stream.of("role", "members", "recover_from").anyMatch(named.map()::containsKey));
   }
 
   @Override
