@@ -6,6 +6,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.PlayHandlers;
+import dev.plumb.engine.prepare.HostChoice;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -78,18 +79,8 @@ public final class TaskRunner {
     }
     begin(instance, on);
     instance.forgetEmptyIncludes();
-    Optional<ClusterModule<?, ?>> clusterModule = context.preparer().clusterModule(instance);
-    List<HostTask> tasks = List.of();
-    if (clusterModule.isPresent()) {
-      new ClusterTaskRun(
-              instance,
-              clusterModule.get(),
-              on.stream().map(host -> task(instance, host)).toList(),
-              hostsNotProbed(instance, Set.copyOf(on)),
-              throttle(instance, on),
-              context)
-          .run();
-    } else if (instance.runsOnce()) {
+    List<HostTask> tasks;
+    if (runsOnce(instance)) {
       tasks = runOnce(instance, on);
     } else {
       tasks = runEach(instance, on);
@@ -111,6 +102,12 @@ public final class TaskRunner {
     return instance.task().include().isPresent()
         ? new Requests(TaskInclusion.of(tasks, context.preparer()), Map.of())
         : Requests.NONE;
+  }
+
+  private boolean runsOnce(TaskInstance instance) {
+    return instance.runsOnce()
+        && context.preparer().clusterModule(instance).stream()
+            .allMatch(module -> new HostChoice(module, instance.task()).obeysRunOnce());
   }
 
   /** Runs a task on a host that does not wait for the others. */
@@ -292,6 +289,12 @@ public final class TaskRunner {
   private List<HostTask> runEach(TaskInstance instance, List<HostRun> on) {
     List<HostTask> tasks = on.stream().map(host -> task(instance, host)).toList();
     int most = throttle(instance, on);
+    Optional<ClusterModule<?, ?>> together = context.preparer().clusterModule(instance);
+    if (together.isPresent()) {
+      List<HostRun> others = runsOnce(instance) ? List.of() : hostsNotProbed(instance, Set.copyOf(on));
+      new ClusterTaskRun(instance, together.get(), tasks, others, most, context).run();
+      return tasks;
+    }
     for (int from = 0; from < tasks.size(); from += most) {
       context
           .executor()

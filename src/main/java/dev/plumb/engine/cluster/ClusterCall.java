@@ -3,12 +3,14 @@ package dev.plumb.engine.cluster;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.task.BackgroundJob;
 import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.Retries;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.Turn;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,7 +58,9 @@ final class ClusterCall {
     }
 
     private void evaluate(Outcome found, Notification notification) {
-      outcome = Outcome.catching(() -> turn.task().evaluate(turn.call(), found, notification));
+      boolean isJob = turn.call().instance().task().has(TaskFlag.RUNS_IN_BACKGROUND) && !turn.task().checks();
+      Outcome whole = isJob ? BackgroundJob.withJob(found) : found;
+      outcome = Outcome.catching(() -> turn.task().evaluate(turn.call(), whole, notification));
     }
   }
 

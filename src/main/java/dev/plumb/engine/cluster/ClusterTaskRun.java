@@ -3,7 +3,6 @@ package dev.plumb.engine.cluster;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.ResultCause;
-import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.HostChoice;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
@@ -54,6 +53,8 @@ public final class ClusterTaskRun {
     /** How the task ended on the host before the end of its loop. */
     private @Nullable Outcome earlyEnd;
 
+    private boolean hasLeftLoop;
+
     private HostPart(HostTask task) {
       this.task = task;
     }
@@ -63,13 +64,18 @@ public final class ClusterTaskRun {
     }
 
     private void prepare() {
+      tryTo(() -> prepared = task.prepare());
+    }
+
+    /** Ends the task on this host if the work fails. */
+    private void tryTo(Runnable work) {
       Outcome outcome =
           Outcome.catching(
               () -> {
-                prepared = task.prepare();
+                work.run();
                 return Outcome.ok(Map.of());
               });
-      earlyEnd = outcome.failed() ? outcome : null;
+      earlyEnd = outcome.failed() ? outcome : earlyEnd;
     }
 
     private Optional<PreparedTask.Item> item(int index) {
@@ -83,10 +89,14 @@ public final class ClusterTaskRun {
     }
 
     private void itemEnded(int index, Outcome outcome) {
-      if (outcome.status() == Status.UNREACHABLE) {
+      if (task.endsLoop(outcome)) {
         earlyEnd = outcome;
       } else if (prepared != null && index < prepared.items().size()) {
-        task.outcomes().itemEnded(prepared, prepared.items().get(index), outcome);
+        PreparedTask.Item item = prepared.items().get(index);
+        task.outcomes().itemEnded(prepared, item, outcome);
+        if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
+          tryTo(() -> hasLeftLoop = task.breaksLoop(call, outcome));
+        }
       }
     }
 
@@ -154,6 +164,10 @@ public final class ClusterTaskRun {
   }
 
   private void runItem(int index) {
+    parts.stream()
+        .filter(part -> part.earlyEnd == null && !part.hasLeftLoop && part.item(index).isPresent())
+        .findFirst()
+        .ifPresent(part -> part.tryTo(() -> part.task.retries().pauseBeforeItem(index)));
     ItemCalls asked = collectCalls(index);
     if (!asked.unknown().isEmpty()) {
       asked.end(index, callUnknown(asked.unknown().getFirst()));
@@ -165,7 +179,7 @@ public final class ClusterTaskRun {
               .because(ResultCause.Kind.OTHER_HOST));
     } else if (!asked.attempts().isEmpty()) {
       try {
-        choice.warnings().forEach(context.events()::warn);
+        choice.warnings(asked.calls().size()).forEach(context.events()::warn);
         ClusterCall.run(module, asked.attempts().stream().map(HostAttempt::caller).toList(), asked.calls(), concurrency);
         asked.attempts().forEach(each -> each.part.itemEnded(index, each.caller.outcome));
       } catch (BadInputException e) {
@@ -194,8 +208,10 @@ public final class ClusterTaskRun {
         if (part.prepared == null) {
           asked.unknown().add(new UnknownCall(part.name(), "its facts could not be gathered"));
         }
-      } else {
+      } else if (!part.hasLeftLoop) {
         part.item(index).ifPresent(item -> collectCalls(part, index, item, asked));
+      } else if (choice.keepsHostsTogether()) {
+        collectCallWithoutProbing(part.name(), part.item(index), asked);
       }
     }
     for (HostRun host : out) {

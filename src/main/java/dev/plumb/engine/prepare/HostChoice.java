@@ -1,9 +1,11 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.internal.IndependentHosts;
+import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.project.playbook.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +19,26 @@ public record HostChoice(PlumbModule<?, ?> module, Task task) {
         && !IndependentHosts.of(module, task.language(), task.args());
   }
 
+  /** Returns whether the hosts run a daemon together, so that none can be left for later. */
+  public boolean keepsHostsTogether() {
+    return needsAllMembers() || module instanceof RunsDaemon;
+  }
+
+  /** Released playbooks rely on a cluster module reaching all hosts in spite of the keyword. */
+  public boolean obeysRunOnce() {
+    return isDelegated()
+        ? !needsAllMembers()
+        : !keepsHostsTogether() && AnsibleRule.DOCKER_OBJECTS_RUN_ONCE.appliesTo(task.language());
+  }
+
   /** Returns a warning for each keyword that the task has in vain. */
-  public List<Diagnostic> warnings() {
+  public List<Diagnostic> warnings(int hosts) {
     List<Diagnostic> warnings = new ArrayList<>();
     if (isDelegated() && needsAllMembers()) {
       warnings.add(ignored("delegate_to"));
+    }
+    if (task.inherited().options().runOnce() && hosts > 1 && !obeysRunOnce()) {
+      warnings.add(ignored("run_once"));
     }
     return warnings;
   }

@@ -19,7 +19,7 @@ import java.util.Optional;
  * A command of a task with {@code poll: 0}, which continues on the host after the task. The module
  * {@code async_status} reads its result. Tasks with several steps are not run in the background.
  */
-final class BackgroundJob {
+public final class BackgroundJob {
 
   /** The ID of a job that ended with its task. */
   private static final String FINISHED = "0";
@@ -85,7 +85,7 @@ final class BackgroundJob {
   }
 
   /** Adds to the outcome of a task what is registered of a job, if the task did not start one. */
-  static Outcome withJob(Outcome outcome) {
+  public static Outcome withJob(Outcome outcome) {
     return outcome.result().containsKey(ID)
         ? outcome
         : outcome

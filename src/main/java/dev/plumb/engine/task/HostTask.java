@@ -336,8 +336,19 @@ public final class HostTask {
     }
   }
 
+  /**
+   * A host that answers again must not get the items after a lost one: the next run would add that
+   * line or rule out of order. With {@code delegate_to}, the next item may be for another host.
+   */
+  public boolean endsLoop(Outcome outcome) {
+    var options = on.task().inherited().options();
+    return outcome.status() == Status.UNREACHABLE
+        && !options.ignoreUnreachable()
+        && options.delegateTo().isEmpty();
+  }
+
   /** Returns whether {@code break_when} ends the loop after a call. */
-  boolean breaksLoop(ModuleCall<?, ?> call, Outcome outcome) {
+  public boolean breaksLoop(ModuleCall<?, ?> call, Outcome outcome) {
     return conditions.breaksLoop(call, outcome);
   }
 }

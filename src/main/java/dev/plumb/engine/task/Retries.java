@@ -71,7 +71,7 @@ public final class Retries {
   }
 
   /** Waits between two items of the loop, as {@code loop_control} requests. */
-  void pauseBeforeItem(int index) {
+  public void pauseBeforeItem(int index) {
     if (index > 0 && !task.checks()) {
       on.task()
           .loop()

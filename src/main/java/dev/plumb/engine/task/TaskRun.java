@@ -75,24 +75,13 @@ public final class TaskRun {
       if (!task.checks()) {
         task.host().tests().itemEnded(task, prepared, item, outcome);
       }
-      if (endsLoop(outcome)
+      if (task.endsLoop(outcome)
           || (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
               && task.breaksLoop(call, outcome))) {
         break;
       }
     }
     return task.outcomes().combined(prepared);
-  }
-
-  /**
-   * A host that answers again must not get the items after a lost one: the next run would add that
-   * line or rule out of order. With {@code delegate_to}, the next item may be for another host.
-   */
-  private boolean endsLoop(Outcome outcome) {
-    var options = task.instance().task().inherited().options();
-    return outcome.status() == Status.UNREACHABLE
-        && !options.ignoreUnreachable()
-        && options.delegateTo().isEmpty();
   }
 
   private Outcome item(int index, PreparedTask.Item item, List<PreparedTask.Item> rest) {

@@ -217,6 +217,9 @@ public enum AnsibleRule {
       "`docker_image`", "finds `build.path` on the host, and each host builds the image"),
   CHECK_TRIES_REGISTRY_LOGIN(
       "`docker_login`", "tries a new password in a check, if the host has curl"),
+  DOCKER_OBJECTS_RUN_ONCE(
+      "`run_once` with `docker_image`, `docker_network`, `docker_swarm` and `docker_swarm_service`",
+      "runs the task on one host, also without `delegate_to`"),
   SWARM_DOES_NOT_WAIT("`docker_swarm` on one host", "does not wait for the node"),
   SWARM_FOR_EACH_HOST(
       "`docker_swarm` on several hosts, without `role` and `members`",
