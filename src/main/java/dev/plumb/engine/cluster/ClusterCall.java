@@ -49,6 +49,10 @@ final class ClusterCall {
       return outcome.status() == Status.UNREACHABLE;
     }
 
+    private boolean hasFailedWithOthers() {
+      return outcome.status() == Status.FAILED && outcome.problem().isEmpty() && outcome.changes().isEmpty();
+    }
+
     private Retries retries() {
       return turn.task().retries();
     }
@@ -86,7 +90,7 @@ final class ClusterCall {
       ClusterCall next = new ClusterCall(module, context, concurrency);
       unprobed.forEach((host, call) -> next.calls.put(call.delegate().orElse(host), call));
       waiting = next.take(waiting);
-      next.runWithRetries();
+      next.runPastGuards();
     }
   }
 
@@ -103,6 +107,21 @@ final class ClusterCall {
 
   private List<Caller> allCallers() {
     return callers.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** If a guard excuses the failure of a host, those that have failed only with it try again. */
+  private void runPastGuards() {
+    boolean isExcused = true;
+    while (isExcused && !callers.isEmpty()) {
+      runWithRetries();
+      isExcused = false;
+      for (Caller each : allCallers()) {
+        Outcome found = each.outcome;
+        each.outcome = Outcome.catching(() -> each.turn.ended(found));
+        isExcused |= found.failed() && !each.outcome.failed();
+      }
+      callers.values().removeIf(same -> !same.getFirst().hasFailedWithOthers());
+    }
   }
 
   private void runWithRetries() {

@@ -173,6 +173,7 @@ public final class ClusterTaskRun {
       asked.end(index, callUnknown(asked.unknown().getFirst()));
     } else if (!asked.deferred().isEmpty()) {
       UnknownCall first = asked.deferred().getFirst();
+      asked.attempts().forEach(each -> context.guards().forEach(guard -> guard.deferred(each.part.task)));
       asked.end(
           index,
           Outcome.unknownUntilApply("on " + first.host() + ", " + first.why())
@@ -282,12 +283,13 @@ public final class ClusterTaskRun {
     }
   }
 
-  private static void collectCalls(
+  private void collectCalls(
       HostPart part, int index, PreparedTask.Item item, ItemCalls asked) {
     switch (item) {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) ->
           part.itemEnded(index, Outcome.skipped(why));
       case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> {
+        context.guards().forEach(guard -> guard.deferred(part.task));
         part.itemEnded(
             index, Outcome.unknownUntilApply(why).because(ResultCause.Kind.UNKNOWN_VALUE));
         asked.deferred().add(new UnknownCall(part.name(), why));

@@ -2,12 +2,12 @@ package dev.plumb.engine.guard;
 
 import dev.plumb.engine.event.ResultCause;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.prepare.HostChoice;
 import dev.plumb.engine.services.DeadServices;
 import dev.plumb.engine.task.Guard;
 import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.Turn;
-import dev.plumb.module.TaskModule;
 import java.util.Optional;
 
 /** Passes over the calls that need a dead service, so that the run reaches its repair. */
@@ -15,7 +15,7 @@ public record Postponement(DeadServices dead) implements Guard {
 
   @Override
   public boolean covers(Turn turn) {
-    return turn.call().module() instanceof TaskModule;
+    return !new HostChoice(turn.call().module(), turn.call().instance().task()).keepsHostsTogether();
   }
 
   @Override
@@ -43,12 +43,11 @@ public record Postponement(DeadServices dead) implements Guard {
 
   @Override
   public Outcome ended(Turn turn, Outcome outcome) {
-    if (outcome.status() != Status.FAILED
-        || outcome.problem().isEmpty()
-        || !turn.call().needsHost()) {
+    if (outcome.status() != Status.FAILED || !turn.call().needsHost()) {
       return outcome;
     }
-    String why = outcome.problem().get().summary() + ": " + outcome.problem().get().detail();
+    String why =
+        outcome.problem().map(problem -> problem.summary() + ": " + problem.detail()).or(outcome::message).orElse("");
     return dead.postpone(turn.host().name(), turn.session(), turn.call())
         .map(service -> postponed(service + " is down. " + why))
         .orElse(outcome);
