@@ -247,6 +247,7 @@ public final class EngineRun {
     } finally {
       context.applied().save(context.executor(), context.undo().end(logs));
       logins.confirm(shared.hosts().all());
+      logins.confirmDelegates(shared.hosts().all());
       context.sessions().closeAll();
     }
     if (vars.cachesFacts()) {

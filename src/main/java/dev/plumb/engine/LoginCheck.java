@@ -3,6 +3,7 @@ package dev.plumb.engine;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.login.LoginGuard;
 import dev.plumb.engine.login.NewLogin;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Outcome;
@@ -31,27 +32,38 @@ public final class LoginCheck {
         .executor()
         .runUntilBlocked(
             hosts.stream().filter(LoginCheck::needsConfirmation).toList(),
-            host -> end(host, confirmation(host)));
+            host -> end(host, host.login(), confirmation(host.login())));
+  }
+
+  /** Does the same for the machines to which hosts have delegated, once no task follows. */
+  void confirmDelegates(Collection<HostRun> hosts) {
+    context
+        .executor()
+        .runUntilBlocked(
+            hosts.stream().filter(host -> !host.otherLogins().isEmpty()).toList(),
+            host -> host.otherLogins().stream()
+                .filter(login -> login.needsConfirmation(host.isUnreachable()))
+                .forEach(login -> end(host, login, confirmation(login))));
   }
 
   private static boolean needsConfirmation(HostRun host) {
     return host.login().needsConfirmation(host.isUnreachable());
   }
 
-  private Outcome confirmation(HostRun host) {
+  private Outcome confirmation(LoginGuard login) {
     return Outcome.catching(
         () ->
-            host.login()
+            login
                 .confirm(context.sessions(), context.events()::warn)
-                .map(
-                    why ->
-                        host.login().blamesFirewall() ? Outcome.failed(why) : Outcome.refused(why))
+                .map(why -> login.blamesFirewall() ? Outcome.failed(why) : Outcome.refused(why))
                 .orElse(Outcome.ok(Map.of())));
   }
 
-  private void end(HostRun host, Outcome outcome) {
+  private void end(HostRun host, LoginGuard login, Outcome outcome) {
     if (outcome.status() != Status.OK) {
-      new TaskOutcomes(new TaskOnHost(host.login().task(), host, context)).end(outcome);
+      TaskOutcomes outcomes = new TaskOutcomes(new TaskOnHost(login.task(), host, context));
+      outcomes.concern(login.host());
+      outcomes.end(outcome);
     }
   }
 
@@ -78,9 +90,9 @@ public final class LoginCheck {
   }
 
   private Optional<String> logIn(HostRun host, Play play) {
-    Outcome confirmation = needsConfirmation(host) ? confirmation(host) : Outcome.ok(Map.of());
+    Outcome confirmation = needsConfirmation(host) ? confirmation(host.login()) : Outcome.ok(Map.of());
     if (!isDue(host)) {
-      end(host, confirmation);
+      end(host, host.login(), confirmation);
       return Optional.empty();
     }
     context.events().publishBusy(host.name(), "trying a new login");
@@ -113,7 +125,7 @@ public final class LoginCheck {
       case NewLogin.Result.Unknown(String why) ->
           context.events().warn(NewLogin.unverified(host.name(), why));
     }
-    end(host, confirmation);
+    end(host, host.login(), confirmation);
     return Optional.empty();
   }
 

@@ -2,26 +2,55 @@ package dev.plumb.engine.guard;
 
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.login.LoginFiles;
+import dev.plumb.engine.login.LoginGuard;
 import dev.plumb.engine.login.NewLogin;
 import dev.plumb.engine.session.HostSessions;
+import dev.plumb.engine.session.Machine;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.task.Guard;
+import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.Proposal;
 import dev.plumb.engine.task.Turn;
-import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Saves what a login depends on before a call changes it. */
-public record Login(HostSessions sessions) implements Guard {
+/** Saves what the login to a machine depends on before a call changes it. */
+public final class Login implements Guard {
 
+  private final HostSessions sessions;
+
+  /** Of the machines that are no host of the run. */
+  private final Map<Machine, LoginGuard> others = new ConcurrentHashMap<>();
+
+  public Login(HostSessions sessions) {
+    this.sessions = sessions;
+  }
+
+  /** Released playbooks can end the login to another machine without {@code allow_lockout}. */
   @Override
   public boolean covers(Turn turn) {
-    return turn.call().module() instanceof TaskModule
-        && turn.session().equals(turn.host().session());
+    return isOn(turn.host(), turn) || (turn.context().mode().isSafe() && !turn.session().isLocal());
+  }
+
+  private static boolean isOn(HostRun host, Turn turn) {
+    return turn.session().machine().equals(host.session().machine());
+  }
+
+  private static boolean hasHostsSession(Turn turn) {
+    return turn.session().equals(turn.host().session());
+  }
+
+  private LoginGuard login(Turn turn) {
+    return Optional.of(turn.host())
+        .filter(host -> isOn(host, turn))
+        .or(() -> turn.task().hosts().find(turn.target()).filter(host -> isOn(host, turn)))
+        .map(HostRun::login)
+        .orElseGet(() -> others.computeIfAbsent(turn.session().machine(), _ -> turn.host().addLogin()));
   }
 
   @Override
@@ -32,18 +61,18 @@ public record Login(HostSessions sessions) implements Guard {
   @Override
   public Optional<Outcome> beforeProbe(Turn turn) {
     if (!turn.context().mode().checks(turn.call().instance())) {
-      turn.host().login().noteKeys(turn.call());
+      login(turn).noteKeys(turn.call());
     }
     return Optional.empty();
   }
 
   @Override
   public List<Step> begin(Turn turn, List<Step> steps) {
-    turn.host()
-        .login()
+    login(turn)
         .before(turn.session(), turn.call(), steps)
         .ifPresent(warning -> turn.context().events().publish(new Event.Warned(warning)));
-    return turn.host().login().adopt(sessions, turn.session(), turn.call(), steps);
+    // On another connection, a firewall's change keeps its own protection.
+    return hasHostsSession(turn) ? login(turn).adopt(sessions, turn.session(), turn.call(), steps) : steps;
   }
 
   @Override
@@ -54,15 +83,18 @@ public record Login(HostSessions sessions) implements Guard {
   @Override
   public void sent(Proposal proposal, StepResults results) {
     Turn turn = proposal.turn();
-    turn.host().login().after(sessions, turn.session(), turn.call());
+    if (hasHostsSession(turn)) {
+      login(turn).after(sessions, turn.session(), turn.call());
+    }
   }
 
   /** Waits for a login beside the open connection, which the undo of a safe apply may need. */
   @Override
   public boolean allowsReconnect(Turn turn, Step.Reconnect step) {
     long deadline = System.nanoTime() + step.delay().plus(step.timeout()).toNanos();
-    NewLogin login = turn.host().login().newLogin();
+    NewLogin login = login(turn).newLogin();
     while (turn.context().mode().isSafe()
+        && login.dependsOn(turn.session(), hasHostsSession(turn))
         && login.isLost(sessions, turn.session(), turn.call().instance().play())) {
       if (System.nanoTime() > deadline || turn.context().interruption().isRequested()) {
         return false;

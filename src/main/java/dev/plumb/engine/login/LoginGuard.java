@@ -21,6 +21,7 @@ import dev.plumb.remote.Target;
 import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
+import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,13 +32,23 @@ import java.util.stream.Stream;
 
 /**
  * Copies the {@link LoginFiles} of a host before a run changes them. At the end of the run, it
- * restores them over the open connection unless a new login works. Used by one thread at a time.
+ * restores them over the open connection unless a new login works. Other hosts may delegate tasks to it.
  */
 public final class LoginGuard {
 
-  /** The files before the first task that may have changed them. */
+  /**
+   * The files before the first task that may have changed them.
+   *
+   * @param session the one over which they are restored
+   * @param usual the host's session at that time; another one if the task has its own connection
+   */
   private record Backup(
-      HostSession session, TaskInstance task, RunAs root, String user, LoginCopy files) {
+      HostSession session, HostSession usual, TaskInstance task, RunAs root, String user, LoginCopy files) {
+
+    /** Returns whether the task has had its own port, user or credentials. */
+    boolean hasOwnLogin() {
+      return !usual.target().map(Target::login).equals(session.target().map(Target::login));
+    }
 
     PossibleLogin login() {
       return new PossibleLogin(session.target().orElseThrow(), root);
@@ -78,9 +89,9 @@ public final class LoginGuard {
   private boolean hasOtherLogin;
 
   /** Must be called before steps run. Returns a warning if they are not protected. */
-  public Optional<Diagnostic> before(HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
+  public synchronized Optional<Diagnostic> before(HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
     if (!steps.stream().allMatch(Step::leavesHostUnchanged)) {
-      newLogin.before(call, steps);
+      newLogin.before(call, steps, Optional.of(session).filter(this::isOfTask));
     }
     if (call.instance().task().has(ModuleTrait.STOPS_HOST)
         && steps.stream().noneMatch(Step.Reconnect.class::isInstance)) {
@@ -95,7 +106,13 @@ public final class LoginGuard {
     }
     changesFiles = true;
     disabled = call.instance().task().inherited().options().allowLockout();
-    return disabled || hasBackup(session) ? Optional.empty() : save(session, call);
+    boolean isSaved = isOfTask(session) ? backup.isPresent() && !hasOtherLogin : hasBackup(session);
+    return disabled || isSaved ? Optional.empty() : save(session, call);
+  }
+
+  /** Returns whether a session is the connection of a task, beside the host's usual one. */
+  private boolean isOfTask(HostSession session) {
+    return !session.isLocal() && currentSession.filter(usual -> !usual.equals(session)).isPresent();
   }
 
   public NewLogin newLogin() {
@@ -135,7 +152,17 @@ public final class LoginGuard {
       case Reading.Observed<LoginCopy>(LoginCopy files) -> {
         if (files.bytes().size() > 0) {
           earlyWarning = Optional.empty();
-          backup = Optional.of(new Backup(session, call.instance(), call.runAs(), user, files));
+          // A task with its own connection may have changed the files since they were saved.
+          Optional<Backup> earlier = backup.filter(saved -> saved.usual().equals(session) && saved.user().equals(user));
+          backup =
+              Optional.of(
+                  new Backup(
+                      session,
+                      currentSession.orElse(session),
+                      earlier.map(Backup::task).orElse(call.instance()),
+                      call.runAs(),
+                      user,
+                      earlier.map(Backup::files).orElse(files)));
           hasOtherLogin = false;
           endTrials(session);
         }
@@ -155,7 +182,7 @@ public final class LoginGuard {
   }
 
   /** Notes the user whose keys a call declares, who may be meant to replace the login user. */
-  public void noteKeys(ModuleCall<?, ?> call) {
+  public synchronized void noteKeys(ModuleCall<?, ?> call) {
     Footprint footprint = call.footprint();
     if (footprint.resources().stream()
             .anyMatch(
@@ -176,7 +203,7 @@ public final class LoginGuard {
    * Takes over the protection of a firewall's change that the present login cannot confirm: see
    * {@link FirewallTrials}.
    */
-  public List<Step> adopt(
+  public synchronized List<Step> adopt(
       HostSessions sessions, HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
     if (!disabled
         && hasBackup(session)
@@ -212,7 +239,7 @@ public final class LoginGuard {
   }
 
   /** Must be called after steps have run. Confirms the firewall as soon as it admits the login. */
-  public void after(HostSessions sessions, HostSession session, ModuleCall<?, ?> call) {
+  public synchronized void after(HostSessions sessions, HostSession session, ModuleCall<?, ?> call) {
     if (firewall.isEmpty() || !hasBackup(session) || !(call.spec() instanceof RestorableFirewall)) {
       return;
     }
@@ -250,8 +277,12 @@ public final class LoginGuard {
 
   private PossibleLogin declared(HostSessions sessions, Backup saved) {
     Target old = saved.login().target();
+    Target named = play.flatMap(last -> sessions.declaredLogin(old.host(), last)).orElse(old);
+    // Only the task may have the password that root requires.
+    boolean becomesAsTask = !saved.session().equals(saved.usual()) && named.login().user().equals(old.login().user());
     return new PossibleLogin(
-        play.flatMap(last -> sessions.declaredLogin(old.host(), last)).orElse(old), saved.root());
+        becomesAsTask ? new Target(named.host(), named.kind(), named.address(), named.login(), old.become()) : named,
+        saved.root());
   }
 
   /**
@@ -259,7 +290,7 @@ public final class LoginGuard {
    */
   public boolean hasSuccessor(HostSessions sessions) {
     return backup
-        .filter(_ -> !hasOtherLogin)
+        .filter(saved -> !hasOtherLogin && !saved.hasOwnLogin())
         .map(saved -> declared(sessions, saved))
         .filter(next -> !next.equals(backup.orElseThrow().login()))
         .flatMap(
@@ -279,7 +310,7 @@ public final class LoginGuard {
       return;
     }
     backup
-        .filter(saved -> !saved.user().equals("root"))
+        .filter(saved -> !saved.user().equals("root") && !saved.hasOwnLogin())
         .ifPresent(
             saved -> {
               LoginAttempts attempts = new LoginAttempts(sessions);
@@ -296,7 +327,7 @@ public final class LoginGuard {
     if (!session.isLocal()) {
       play = Optional.of(current);
       currentSession = Optional.of(session);
-      hasOtherLogin = backup.filter(saved -> !saved.session().equals(session)).isPresent();
+      hasOtherLogin = backup.filter(saved -> !saved.usual().equals(session)).isPresent();
     }
   }
 
@@ -314,7 +345,13 @@ public final class LoginGuard {
     if (firewall.isPresent() || isFirewallLost) {
       return hasOtherLogin || !unreachable;
     }
-    return !disabled && backup.isPresent() && hasOtherLogin == unreachable;
+    // The connection of a task is still open when the host's first usual login fails.
+    boolean isOfTask = backup.filter(saved -> !saved.session().equals(saved.usual())).isPresent();
+    return !disabled && backup.isPresent() && (unreachable ? hasOtherLogin || isOfTask : !hasOtherLogin);
+  }
+
+  public HostName host() {
+    return backup.orElseThrow().login().target().host();
   }
 
   /** Returns the first task that may have changed the files. */
@@ -367,6 +404,11 @@ public final class LoginGuard {
             .first(List.of(declared), currentSession.orElseThrow(), saved.root())
             .isPresent()) {
       endTrials(currentSession.orElseThrow());
+      return Optional.empty();
+    }
+    // Tasks often use another login only to replace it by the usual one.
+    if (saved.hasOwnLogin() && firewall.isEmpty() && attempts.once(List.of(declared)).isPresent()) {
+      newLogin.settle(Optional.of(declared));
       return Optional.empty();
     }
     if (firewall.isEmpty() && saved.now().filter(saved.files()::isSameAs).isPresent()) {
@@ -482,8 +524,8 @@ public final class LoginGuard {
     boolean isRoot = saved.user().equals("root");
     PossibleLogin moved = declared.onPort(sshd.newPort());
     List<PossibleLogin> logins = new ArrayList<>(List.of(moved));
-    if (sshd.newPort().isEmpty()) {
-      logins.add(saved.login());
+    if (sshd.newPort().isEmpty() || saved.hasOwnLogin()) {
+      logins.add(saved.login().onPort(sshd.newPort()));
     }
     sshd.administrators().stream()
         .filter(user -> !moved.target().login().user().equals(Optional.of(user)))

@@ -70,8 +70,18 @@ public final class NewLogin {
   private boolean mayShutDown;
   private Optional<PossibleLogin> working = Optional.empty();
 
-  /** Must be called before a call changes the host. */
-  void before(ModuleCall<?, ?> call, List<Step> steps) {
+  /** Whether a change has shown that the host's usual login worked. */
+  private boolean hasUsedUsualLogin;
+
+  /** Until then, the connection that a task has had for itself. */
+  private Optional<HostSession> substitute = Optional.empty();
+
+  /**
+   * Must be called before a call changes the host.
+   *
+   * @param own the call's session, unless it is the host's usual one
+   */
+  void before(ModuleCall<?, ?> call, List<Step> steps, Optional<HostSession> own) {
     Task task = call.instance().task();
     // A host that is gone can no longer show why.
     mayShutDown |=
@@ -83,6 +93,13 @@ public final class NewLogin {
                             && command.words().stream().anyMatch(SHUTDOWN.asPredicate()));
     isDue |= !task.neverChanges();
     isWaived |= task.inherited().options().allowLockout();
+    // One login need not be able to become the user of another.
+    if (own.isPresent() && hasUsedUsualLogin) {
+      return;
+    }
+    as = own.equals(substitute) ? as : RunAs.LOGIN;
+    substitute = own;
+    hasUsedUsualLogin = own.isEmpty();
     if (call.runAs().user().isPresent()
         && (as.user().isEmpty() || call.runAs().user().get().value().equals("root"))) {
       as = call.runAs();
@@ -111,6 +128,11 @@ public final class NewLogin {
         && session.target().filter(target -> target.kind() == Target.Kind.SSH).isPresent();
   }
 
+  /** Returns whether an undo would need this connection. */
+  public boolean dependsOn(HostSession session, boolean isUsual) {
+    return substitute.map(session::equals).orElse(isUsual);
+  }
+
   /** Returns whether the changes so far have ended the login. The last attempt stays due. */
   public boolean isLost(HostSessions sessions, HostSession session, Play play) {
     if (!isDue(session)) {
@@ -122,8 +144,9 @@ public final class NewLogin {
   }
 
   /** Logs in beside a session, and becomes the user who has changed the host. */
-  public Result attempt(HostSessions sessions, HostSession session, Play play) {
+  public Result attempt(HostSessions sessions, HostSession usual, Play play) {
     isDue = false;
+    HostSession session = substitute.orElse(usual);
     Target own = session.target().orElseThrow();
     boolean isTyped = session.hasTypedLogin();
     List<PossibleLogin> logins = new ArrayList<>();

@@ -26,6 +26,7 @@ import dev.plumb.project.playbook.StartedRoles;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +44,7 @@ public final class HostRun implements HandlerHost {
   private final UpcomingTasks upcoming;
   private final HostHandlers handlers = new HostHandlers();
   private final LoginGuard login = new LoginGuard();
+  private final List<LoginGuard> otherLogins = new ArrayList<>();
   private final Coverage coverage = new Coverage();
   private final HostDifferences differences = new HostDifferences();
   private final HostTests tests = new HostTests();
@@ -149,6 +151,16 @@ public final class HostRun implements HandlerHost {
 
   public LoginGuard login() {
     return login;
+  }
+
+  /** Adds the guard of a machine that its tasks change, and that is no host of the run. */
+  public LoginGuard addLogin() {
+    otherLogins.add(new LoginGuard());
+    return otherLogins.getLast();
+  }
+
+  public List<LoginGuard> otherLogins() {
+    return otherLogins;
   }
 
   @Override

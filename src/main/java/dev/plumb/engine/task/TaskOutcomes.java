@@ -69,6 +69,11 @@ public final class TaskOutcomes {
     events.concerns(call.delegate(), Optional.empty());
   }
 
+  /** Names the host that a result without a call is about. */
+  public void concern(HostName host) {
+    events.concerns(Optional.of(host).filter(other -> !other.equals(on.host().name())), Optional.empty());
+  }
+
   /** Notes the files that the diffs of the current item show. */
   void show(List<FileTextLoader.Loaded> loaded, Optional<ShowsLines.Hints> hints) {
     events.show(loaded, hints);
