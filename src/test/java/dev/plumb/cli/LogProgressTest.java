@@ -41,6 +41,15 @@ class LogProgressTest {
   }
 
   @Test
+  void doesNotNameATaskWhoseProbeIsSlow() throws IOException {
+    String task = "{name: ask the server, command: {cmd: 'true', unless: sleep 7.5}}";
+
+    assertThat(run("check", task, "1", false, "--no-color")).isZero();
+
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("Still working").doesNotContain("ask the server");
+  }
+
+  @Test
   void leavesAnotherFormatAlone() throws IOException {
     assertThat(check("1", false, "--format=json")).isZero();
 

@@ -37,6 +37,13 @@ public sealed interface Event {
     /** Begins the text of a wait for another run; the description of that run follows. */
     public static final String WAITS_FOR_LOCK = "waiting for the lock of ";
 
+    public static final String WAITS_FOR_ANSWER = "waiting for an answer";
+
+    /** Returns whether a probe is slow, which says nothing about the task's result. */
+    public boolean waitsForAnswer() {
+      return doing.equals(WAITS_FOR_ANSWER);
+    }
+
     public boolean waitsForLock() {
       return doing.startsWith(WAITS_FOR_LOCK);
     }

@@ -1,5 +1,6 @@
 package dev.plumb.engine.session;
 
+import dev.plumb.engine.event.Event;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class SlowHosts {
         awaited.forEach(
             (host, since) -> {
               if (now - since >= patience && awaited.remove(host, since)) {
-                report.accept(host, "waiting for an answer");
+                report.accept(host, Event.HostBusy.WAITS_FOR_ANSWER);
               }
             });
       } while (!isIdle());

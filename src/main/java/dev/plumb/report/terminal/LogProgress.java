@@ -59,7 +59,7 @@ public final class LogProgress implements EventSink, AutoCloseable {
       String place = task.place().known() ? ", at " + task.place() : "";
       last = ": task " + taskCount + place;
       named = ": " + task.task().strip().replaceAll("[\\s\\p{Cc}]+", " ") + place;
-    } else if (event instanceof Event.HostBusy) {
+    } else if (event instanceof Event.HostBusy busy && !busy.waitsForAnswer()) {
       last = named;
     } else if (event instanceof Event.RunEnded) {
       last = "";

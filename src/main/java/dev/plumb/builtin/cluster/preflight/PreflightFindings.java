@@ -1,25 +1,26 @@
 package dev.plumb.builtin.cluster.preflight;
 
 import dev.plumb.value.HostName;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Texts in the order of their discovery, each with the hosts that it applies to. */
 final class PreflightFindings {
 
-  private final Map<String, List<String>> hostsByText = new LinkedHashMap<>();
+  private final Map<String, Set<String>> hostsByText = new LinkedHashMap<>();
 
   /** Adds a text that names its hosts. */
   void add(String text) {
-    hostsByText.put(text, List.of());
+    hostsByText.put(text, Set.of());
   }
 
   /** Adds a text for a host; a blank one is ignored. */
   void add(HostName host, String text) {
     if (!text.isBlank()) {
-      hostsByText.computeIfAbsent(text.strip(), _ -> new ArrayList<>()).add(host.value());
+      hostsByText.computeIfAbsent(text.strip(), _ -> new LinkedHashSet<>()).add(host.value());
     }
   }
 
