@@ -41,9 +41,10 @@ public final class LoginCheck {
         .executor()
         .runUntilBlocked(
             hosts.stream().filter(host -> !host.otherLogins().isEmpty()).toList(),
-            host -> host.otherLogins().stream()
-                .filter(login -> login.needsConfirmation(host.isUnreachable()))
-                .forEach(login -> end(host, login, confirmation(login))));
+            host ->
+                host.otherLogins().stream()
+                    .filter(login -> login.needsConfirmation(host.isUnreachable()))
+                    .forEach(login -> end(host, login, confirmation(login))));
   }
 
   private static boolean needsConfirmation(HostRun host) {
@@ -90,7 +91,8 @@ public final class LoginCheck {
   }
 
   private Optional<String> logIn(HostRun host, Play play) {
-    Outcome confirmation = needsConfirmation(host) ? confirmation(host.login()) : Outcome.ok(Map.of());
+    Outcome confirmation =
+        needsConfirmation(host) ? confirmation(host.login()) : Outcome.ok(Map.of());
     if (!isDue(host)) {
       end(host, host.login(), confirmation);
       return Optional.empty();

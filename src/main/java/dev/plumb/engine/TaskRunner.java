@@ -291,7 +291,8 @@ public final class TaskRunner {
     int most = throttle(instance, on);
     Optional<ClusterModule<?, ?>> together = context.preparer().clusterModule(instance);
     if (together.isPresent()) {
-      List<HostRun> others = runsOnce(instance) ? List.of() : hostsNotProbed(instance, Set.copyOf(on));
+      List<HostRun> others =
+          runsOnce(instance) ? List.of() : hostsNotProbed(instance, Set.copyOf(on));
       new ClusterTaskRun(instance, together.get(), tasks, others, most, context).run();
       return tasks;
     }

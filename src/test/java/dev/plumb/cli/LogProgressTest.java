@@ -46,7 +46,9 @@ class LogProgressTest {
 
     assertThat(run("check", task, "1", false, "--no-color")).isZero();
 
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("Still working").doesNotContain("ask the server");
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .contains("Still working")
+        .doesNotContain("ask the server");
   }
 
   @Test

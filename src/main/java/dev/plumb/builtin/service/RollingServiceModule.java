@@ -33,7 +33,8 @@ import java.util.TreeMap;
 /** Runs a service on several hosts that need no quorum, and restarts one at a time. */
 public final class RollingServiceModule
     implements RunsDaemon<RollingServiceModule.Spec, RollingServiceModule.State>,
-        BlockedByHosts<RollingServiceModule.Spec, RollingServiceModule.State>, IndependentHosts {
+        BlockedByHosts<RollingServiceModule.Spec, RollingServiceModule.State>,
+        IndependentHosts {
 
   record Spec(
       @Arg(doc = "The systemd service.", example = "http-proxy") UnitName name,

@@ -50,7 +50,9 @@ final class ClusterCall {
     }
 
     private boolean hasFailedWithOthers() {
-      return outcome.status() == Status.FAILED && outcome.problem().isEmpty() && outcome.changes().isEmpty();
+      return outcome.status() == Status.FAILED
+          && outcome.problem().isEmpty()
+          && outcome.changes().isEmpty();
     }
 
     private Retries retries() {
@@ -62,7 +64,8 @@ final class ClusterCall {
     }
 
     private void evaluate(Outcome found, Notification notification) {
-      boolean isJob = turn.call().instance().task().has(TaskFlag.RUNS_IN_BACKGROUND) && !turn.task().checks();
+      boolean isJob =
+          turn.call().instance().task().has(TaskFlag.RUNS_IN_BACKGROUND) && !turn.task().checks();
       Outcome whole = isJob ? BackgroundJob.withJob(found) : found;
       outcome = Outcome.catching(() -> turn.task().evaluate(turn.call(), whole, notification));
     }
@@ -81,7 +84,10 @@ final class ClusterCall {
    * @param concurrency how many hosts may change at the same time
    */
   static void run(
-      ClusterModule<?, ?> module, List<Caller> callers, Map<HostName, ModuleCall<?, ?>> all, int concurrency) {
+      ClusterModule<?, ?> module,
+      List<Caller> callers,
+      Map<HostName, ModuleCall<?, ?>> all,
+      int concurrency) {
     Map<HostName, ModuleCall<?, ?>> unprobed = new TreeMap<>(all);
     callers.forEach(caller -> unprobed.remove(caller.turn.host().name()));
     List<Caller> waiting = callers;
@@ -99,7 +105,8 @@ final class ClusterCall {
     List<Caller> later = new ArrayList<>();
     for (Caller caller : waiting) {
       List<Caller> same = callers.computeIfAbsent(caller.turn.target(), _ -> new ArrayList<>());
-      (same.isEmpty() || same.getFirst().request().equals(caller.request()) ? same : later).add(caller);
+      (same.isEmpty() || same.getFirst().request().equals(caller.request()) ? same : later)
+          .add(caller);
       calls.put(caller.turn.target(), same.getFirst().turn.call());
     }
     return later;
@@ -127,10 +134,13 @@ final class ClusterCall {
   private void runWithRetries() {
     List<Caller> all = allCallers();
     attempt(module);
-    int retries = all.stream().mapToInt(each -> each.retries().limit(each.turn.call())).max().orElse(0);
+    int retries =
+        all.stream().mapToInt(each -> each.retries().limit(each.turn.call())).max().orElse(0);
     for (int left = retries; left > 0; left--) {
       Optional<Caller> unhappy =
-          all.stream().filter(each -> each.retries().needsRetry(each.turn.call(), each.outcome)).findFirst();
+          all.stream()
+              .filter(each -> each.retries().needsRetry(each.turn.call(), each.outcome))
+              .findFirst();
       if (unhappy.isEmpty()) {
         break;
       }
@@ -153,7 +163,10 @@ final class ClusterCall {
         Turn turn = same.getFirst().turn;
         members.add(
             new ClusterProgress.Participant<>(
-                turn, (ModuleCall<S, T>) turn.call(), turn.lookahead(), turn.task().start(turn.call())));
+                turn,
+                (ModuleCall<S, T>) turn.call(),
+                turn.lookahead(),
+                turn.task().start(turn.call())));
       }
     }
     Map<HostName, Outcome> outcomes = checkOrApply(one, specs, members);
@@ -161,18 +174,28 @@ final class ClusterCall {
       Outcome found = Objects.requireNonNull(outcomes.get(member.name()));
       List<Caller> same = Objects.requireNonNull(callers.get(member.name()));
       same.getFirst().evaluate(found, member.notification());
-      Outcome done = (found.status() == Status.CHANGED ? found.with(Status.OK) : found).with(List.of());
-      same.stream().skip(1).forEach(each -> each.evaluate(done, each.turn.task().start(each.turn.call())));
+      Outcome done =
+          (found.status() == Status.CHANGED ? found.with(Status.OK) : found).with(List.of());
+      same.stream()
+          .skip(1)
+          .forEach(each -> each.evaluate(done, each.turn.task().start(each.turn.call())));
     }
   }
 
   private <S extends Record, T> Map<HostName, Outcome> checkOrApply(
-      ClusterModule<S, T> one, SortedMap<HostName, S> specs, List<ClusterProgress.Participant<S, T>> members) {
+      ClusterModule<S, T> one,
+      SortedMap<HostName, S> specs,
+      List<ClusterProgress.Participant<S, T>> members) {
     HostTask first = callers.firstEntry().getValue().getFirst().turn.task();
     BooleanSupplier isolates =
-        () -> context.expressions().isTrue("plumb_isolate_failures", first.instance(), first.host().vars());
+        () ->
+            context
+                .expressions()
+                .isTrue("plumb_isolate_failures", first.instance(), first.host().vars());
     Supplier<ClusterModuleRun<S, T>> run =
-        () -> new ClusterModuleRun<>(one, specs, members, first.hosts(), context, isolates, concurrency);
+        () ->
+            new ClusterModuleRun<>(
+                one, specs, members, first.hosts(), context, isolates, concurrency);
     List<Turn> turns = members.stream().map(ClusterProgress.Participant::turn).toList();
     if (turns.stream().allMatch(turn -> turn.task().checks())) {
       Map<HostName, Outcome> checked = run.get().check();

@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a task of a cluster module on all its hosts, with its loop. Item {@code i} is
- * planned over the hosts that have an item {@code i}.
+ * Runs a task of a cluster module on all its hosts, with its loop. Item {@code i} is planned over
+ * the hosts that have an item {@code i}.
  */
 public final class ClusterTaskRun {
 
@@ -173,7 +173,9 @@ public final class ClusterTaskRun {
       asked.end(index, callUnknown(asked.unknown().getFirst()));
     } else if (!asked.deferred().isEmpty()) {
       UnknownCall first = asked.deferred().getFirst();
-      asked.attempts().forEach(each -> context.guards().forEach(guard -> guard.deferred(each.part.task)));
+      asked
+          .attempts()
+          .forEach(each -> context.guards().forEach(guard -> guard.deferred(each.part.task)));
       asked.end(
           index,
           Outcome.unknownUntilApply("on " + first.host() + ", " + first.why())
@@ -181,7 +183,11 @@ public final class ClusterTaskRun {
     } else if (!asked.attempts().isEmpty()) {
       try {
         choice.warnings(asked.calls().size()).forEach(context.events()::warn);
-        ClusterCall.run(module, asked.attempts().stream().map(HostAttempt::caller).toList(), asked.calls(), concurrency);
+        ClusterCall.run(
+            module,
+            asked.attempts().stream().map(HostAttempt::caller).toList(),
+            asked.calls(),
+            concurrency);
         asked.attempts().forEach(each -> each.part.itemEnded(index, each.caller.outcome));
       } catch (BadInputException e) {
         asked.end(index, Outcome.invalid(e.diagnostics()));
@@ -283,8 +289,7 @@ public final class ClusterTaskRun {
     }
   }
 
-  private void collectCalls(
-      HostPart part, int index, PreparedTask.Item item, ItemCalls asked) {
+  private void collectCalls(HostPart part, int index, PreparedTask.Item item, ItemCalls asked) {
     switch (item) {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) ->
           part.itemEnded(index, Outcome.skipped(why));
@@ -336,5 +341,4 @@ public final class ClusterTaskRun {
         .filter(item -> !(item instanceof PreparedTask.Item.Skipped))
         .findFirst();
   }
-
 }

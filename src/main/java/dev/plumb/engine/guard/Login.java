@@ -50,7 +50,8 @@ public final class Login implements Guard {
         .filter(host -> isOn(host, turn))
         .or(() -> turn.task().hosts().find(turn.target()).filter(host -> isOn(host, turn)))
         .map(HostRun::login)
-        .orElseGet(() -> others.computeIfAbsent(turn.session().machine(), _ -> turn.host().addLogin()));
+        .orElseGet(
+            () -> others.computeIfAbsent(turn.session().machine(), _ -> turn.host().addLogin()));
   }
 
   @Override
@@ -72,7 +73,9 @@ public final class Login implements Guard {
         .before(turn.session(), turn.call(), steps)
         .ifPresent(warning -> turn.context().events().publish(new Event.Warned(warning)));
     // On another connection, a firewall's change keeps its own protection.
-    return hasHostsSession(turn) ? login(turn).adopt(sessions, turn.session(), turn.call(), steps) : steps;
+    return hasHostsSession(turn)
+        ? login(turn).adopt(sessions, turn.session(), turn.call(), steps)
+        : steps;
   }
 
   @Override

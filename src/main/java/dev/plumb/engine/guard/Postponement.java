@@ -15,7 +15,8 @@ public record Postponement(DeadServices dead) implements Guard {
 
   @Override
   public boolean covers(Turn turn) {
-    return !new HostChoice(turn.call().module(), turn.call().instance().task()).keepsHostsTogether();
+    return !new HostChoice(turn.call().module(), turn.call().instance().task())
+        .keepsHostsTogether();
   }
 
   @Override
@@ -47,7 +48,11 @@ public record Postponement(DeadServices dead) implements Guard {
       return outcome;
     }
     String why =
-        outcome.problem().map(problem -> problem.summary() + ": " + problem.detail()).or(outcome::message).orElse("");
+        outcome
+            .problem()
+            .map(problem -> problem.summary() + ": " + problem.detail())
+            .or(outcome::message)
+            .orElse("");
     return dead.postpone(turn.host().name(), turn.session(), turn.call())
         .map(service -> postponed(service + " is down. " + why))
         .orElse(outcome);

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * Copies the {@link LoginFiles} of a host before a run changes them. At the end of the run, it
- * restores them over the open connection unless a new login works. Other hosts may delegate tasks to it.
+ * restores them over the open connection unless a new login works. Other hosts may delegate tasks
+ * to it.
  */
 public final class LoginGuard {
 
@@ -43,7 +44,12 @@ public final class LoginGuard {
    * @param usual the host's session at that time; another one if the task has its own connection
    */
   private record Backup(
-      HostSession session, HostSession usual, TaskInstance task, RunAs root, String user, LoginCopy files) {
+      HostSession session,
+      HostSession usual,
+      TaskInstance task,
+      RunAs root,
+      String user,
+      LoginCopy files) {
 
     /** Returns whether the task has had its own port, user or credentials. */
     boolean hasOwnLogin() {
@@ -89,7 +95,8 @@ public final class LoginGuard {
   private boolean hasOtherLogin;
 
   /** Must be called before steps run. Returns a warning if they are not protected. */
-  public synchronized Optional<Diagnostic> before(HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
+  public synchronized Optional<Diagnostic> before(
+      HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
     if (!steps.stream().allMatch(Step::leavesHostUnchanged)) {
       newLogin.before(call, steps, Optional.of(session).filter(this::isOfTask));
     }
@@ -153,7 +160,8 @@ public final class LoginGuard {
         if (files.bytes().size() > 0) {
           earlyWarning = Optional.empty();
           // A task with its own connection may have changed the files since they were saved.
-          Optional<Backup> earlier = backup.filter(saved -> saved.usual().equals(session) && saved.user().equals(user));
+          Optional<Backup> earlier =
+              backup.filter(saved -> saved.usual().equals(session) && saved.user().equals(user));
           backup =
               Optional.of(
                   new Backup(
@@ -239,7 +247,8 @@ public final class LoginGuard {
   }
 
   /** Must be called after steps have run. Confirms the firewall as soon as it admits the login. */
-  public synchronized void after(HostSessions sessions, HostSession session, ModuleCall<?, ?> call) {
+  public synchronized void after(
+      HostSessions sessions, HostSession session, ModuleCall<?, ?> call) {
     if (firewall.isEmpty() || !hasBackup(session) || !(call.spec() instanceof RestorableFirewall)) {
       return;
     }
@@ -279,9 +288,12 @@ public final class LoginGuard {
     Target old = saved.login().target();
     Target named = play.flatMap(last -> sessions.declaredLogin(old.host(), last)).orElse(old);
     // Only the task may have the password that root requires.
-    boolean becomesAsTask = !saved.session().equals(saved.usual()) && named.login().user().equals(old.login().user());
+    boolean becomesAsTask =
+        !saved.session().equals(saved.usual()) && named.login().user().equals(old.login().user());
     return new PossibleLogin(
-        becomesAsTask ? new Target(named.host(), named.kind(), named.address(), named.login(), old.become()) : named,
+        becomesAsTask
+            ? new Target(named.host(), named.kind(), named.address(), named.login(), old.become())
+            : named,
         saved.root());
   }
 
@@ -347,7 +359,9 @@ public final class LoginGuard {
     }
     // The connection of a task is still open when the host's first usual login fails.
     boolean isOfTask = backup.filter(saved -> !saved.session().equals(saved.usual())).isPresent();
-    return !disabled && backup.isPresent() && (unreachable ? hasOtherLogin || isOfTask : !hasOtherLogin);
+    return !disabled
+        && backup.isPresent()
+        && (unreachable ? hasOtherLogin || isOfTask : !hasOtherLogin);
   }
 
   public HostName host() {

@@ -71,7 +71,8 @@ public final class TaskOutcomes {
 
   /** Names the host that a result without a call is about. */
   public void concern(HostName host) {
-    events.concerns(Optional.of(host).filter(other -> !other.equals(on.host().name())), Optional.empty());
+    events.concerns(
+        Optional.of(host).filter(other -> !other.equals(on.host().name())), Optional.empty());
   }
 
   /** Notes the files that the diffs of the current item show. */

@@ -52,11 +52,12 @@ public final class TaskRun {
     List<PreparedTask.Item> items = prepared.items();
     int version = context.preparer().inputs().version();
     CheckModeCalls checkMode = new CheckModeCalls(task, prepared);
-    for (int i = 0;
-        i < items.size() && task.host().mayBegin(task.instance(), context.interruption());
-        i++) {
+    for (int i = 0; i < items.size(); i++) {
       Heap.requireRoom(i);
       task.retries().pauseBeforeItem(i);
+      if (!task.host().mayBegin(task.instance(), context.interruption())) {
+        break;
+      }
       PreparedTask.Item item =
           context
               .preparer()

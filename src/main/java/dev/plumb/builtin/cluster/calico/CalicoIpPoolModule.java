@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Maintains a pool from which Calico assigns addresses to containers on all hosts. */
-public final class CalicoIpPoolModule implements ClusterModule<CalicoIpPoolSpec, PoolsState>, IndependentHosts {
+public final class CalicoIpPoolModule
+    implements ClusterModule<CalicoIpPoolSpec, PoolsState>, IndependentHosts {
 
   @Override
   public ModuleInfo<CalicoIpPoolSpec> info() {

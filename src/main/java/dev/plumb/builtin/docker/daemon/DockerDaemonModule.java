@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 public final class DockerDaemonModule
     implements BlockedByHosts<DaemonSpec, DaemonState>,
         RunsDaemon<DaemonSpec, DaemonState>,
-        Observes<DaemonSpec>, IndependentHosts {
+        Observes<DaemonSpec>,
+        IndependentHosts {
 
   @Override
   public ModuleInfo<DaemonSpec> info() {

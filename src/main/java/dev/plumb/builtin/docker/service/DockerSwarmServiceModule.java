@@ -26,7 +26,9 @@ import java.util.stream.Collectors;
 
 /** Maintains a service of a docker swarm, through one of the managers among the task's hosts. */
 public final class DockerSwarmServiceModule
-    implements ClusterModule<SwarmServiceSpec, SwarmServiceState>, Observes<SwarmServiceSpec>, IndependentHosts {
+    implements ClusterModule<SwarmServiceSpec, SwarmServiceState>,
+        Observes<SwarmServiceSpec>,
+        IndependentHosts {
 
   @Override
   public ModuleInfo<SwarmServiceSpec> info() {

@@ -29,7 +29,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Manages the nodes of a docker swarm. */
-public final class DockerSwarmModule implements BlockedByHosts<SwarmSpec, SwarmState>, IndependentHosts {
+public final class DockerSwarmModule
+    implements BlockedByHosts<SwarmSpec, SwarmState>, IndependentHosts {
 
   @Override
   public ModuleInfo<SwarmSpec> info() {
