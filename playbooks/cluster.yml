@@ -36,16 +36,27 @@
   when: stack == "mesos"
 - import_playbook: docker.yml
   when: stack == "mesos"
+
+# The longest build needs only dockerd, so it runs beside the next plays.
+- name: images
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: images, tasks_from: begin}
+      when: stack == "mesos"
+
 - import_playbook: calico.yml
   when: stack == "mesos" && network_provider == "calico"
 - import_playbook: weave.yml
   when: stack == "mesos" && network_provider == "weave"
-- import_playbook: images.yml
-  when: stack == "mesos"
-- import_playbook: mesos.yml
-  when: stack == "mesos"
 # Before the scheduler's plays: they have one host, so their failure ends the run.
 - import_playbook: proxy.yml
+  when: stack == "mesos"
+# Before the agents, which may get a task at once.
+- import_playbook: images.yml
+  vars: {images_begun: true}
+  when: stack == "mesos"
+- import_playbook: mesos.yml
   when: stack == "mesos"
 - import_playbook: jupyter.yml
   when: stack == "mesos"

@@ -2,22 +2,8 @@
 #     docker build -t ssh .
 #     docker build -t jupyter .
 
-- name: pull the base image
-  docker_image:
-    name: ${base_image}
-    source: pull
-    when_hosts_differ: ${bool(container_images_identical)?then("copy", "warn")}
-  when: base_image_source == "pull"
-
-# Imported on one host and copied to the others, so that all have the same image id.
-- name: import the base image from a root file system
-  docker_image:
-    name: ${base_image}
-    source: import
-    import_path: ${base_image_path}
-    import_changes:
-      - 'CMD ["/bin/bash"]'
-  when: base_image_source == "import"
+- import_tasks: base.yml
+  when: "!images_begun??"
 
 - name: build the ssh image
   docker_image:
@@ -28,6 +14,23 @@
       args:
         PASSWORD: ${ssh_password}
   register: images_ssh
+
+# If that build has failed, the next one repeats its last step, and reports the cause.
+- when: "!ansible_check_mode && (images_job.ansible_job_id)??"
+  block:
+    - name: wait for the build of the Jupyter image
+      async_status: {jid: "${images_job.ansible_job_id}"}
+      register: images_job_status
+      until: bool(images_job_status.finished!true)
+      retries: 1800
+      delay: 1
+      changed_when: false
+      failed_when: false
+
+    - name: forget that build's output
+      async_status: {jid: "${images_job.ansible_job_id}", mode: cleanup}
+      changed_when: false
+      failed_when: false
 
 - name: build the Jupyter image
   docker_image:

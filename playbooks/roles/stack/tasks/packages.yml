@@ -10,6 +10,9 @@
   when: stack_packages?filter(part -> part.if && part.names?has_content)?has_content
   vars:
     stack_packages:
+      # Only to copy the images faster.
+      - if: ${groups.docker?size gt 1}
+        names: [zstd]
       - if: ${bool(notebook_keep_files)}
         names: ${["rsync", "socat"] + (backup_schedule?has_content && etcd_member_hosts?seq_contains(inventory_hostname))?then(["gpg"], [])}
       - if: ${group_names?seq_contains("zookeeper")}

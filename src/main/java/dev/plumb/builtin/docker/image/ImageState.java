@@ -23,8 +23,12 @@ sealed interface ImageState {
    * @param context the digest of a context on the host, if the task compares it
    * @param dockerfile the one of the last build on this host, if it was kept
    */
-  record Images(Map<String, Image> images, String architecture, String context, Bytes dockerfile)
+  record Images(Map<String, Image> images, String architecture, String context, Bytes dockerfile, boolean hasZstd)
       implements ImageState {
+    Images(Map<String, Image> images, String architecture, String context, Bytes dockerfile) {
+      this(images, architecture, context, dockerfile, false);
+    }
+
     Images(Map<String, Image> images, String architecture, String context) {
       this(images, architecture, context, Bytes.EMPTY);
     }
@@ -44,13 +48,13 @@ sealed interface ImageState {
     Images with(List<String> names, Image image) {
       Map<String, Image> all = new LinkedHashMap<>(images);
       names.forEach(name -> all.put(name, image));
-      return new Images(all, architecture, context, dockerfile);
+      return new Images(all, architecture, context, dockerfile, hasZstd);
     }
 
     Images without(List<String> names) {
       Map<String, Image> all = new LinkedHashMap<>(images);
       names.forEach(all::remove);
-      return new Images(all, architecture, context, dockerfile);
+      return new Images(all, architecture, context, dockerfile, hasZstd);
     }
   }
 
@@ -76,7 +80,10 @@ sealed interface ImageState {
     }
   }
 
-  static ImageState of(DockerInspection look, String architecture) {
+  /**
+   * @param system the architecture, and a second line if the host has zstd
+   */
+  static ImageState of(DockerInspection look, String system) {
     if (!(look instanceof DockerInspection.Shown(Map<String, JsonView> found))) {
       return new Unavailable(look);
     }
@@ -86,7 +93,7 @@ sealed interface ImageState {
             images.put(
                 name,
                 new Image(shown.text("Id"), shown.object("Config").map("Labels"), content(shown))));
-    return new Images(images, architecture);
+    return new Images(images, system.lines().findFirst().orElse(""), "", Bytes.EMPTY, system.lines().count() > 1);
   }
 
   private static String content(JsonView image) {

@@ -105,12 +105,13 @@ final class ImageSteps {
    * Copies the image from another host. A truncated stream has no manifest, so nothing is loaded.
    *
    * @param held ids of images that both hosts have, whose layers are not copied
+   * @param zstd whether both hosts have it; it takes a third of gzip's time
    */
-  static Step transfer(String image, HostName from, List<String> held) {
+  static Step transfer(String image, HostName from, List<String> held, boolean zstd) {
     List<String> words = new ArrayList<>(List.of(image));
     words.addAll(held);
     return ConcurrentSteps.pipe(
-        Command.of("docker", "load"), from, SAVE.command(words.toArray(String[]::new)));
+        zstd ? Command.shell("# docker load with zstd\nzstd -d | docker load") : Command.of("docker", "load"), from, SAVE.with("COMPRESS", zstd ? "zstd" : "gzip").command(words.toArray(String[]::new)));
   }
 
   static Step tag(String image, String name) {

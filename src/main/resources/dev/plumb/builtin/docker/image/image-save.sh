@@ -2,7 +2,7 @@
 # Arguments: the image, and images that the other host also has. docker load uses their layers, so
 # they are left out of archives that have one directory per layer. The manifest comes last.
 #
-# gzip saves more time in transfer and encryption than it costs. Its status would hide docker's.
+# Compression saves more time in transfer and encryption than it costs. Its status would hide docker's.
 
 # include remote/cleanup.sh
 image=$1 common=0 folder=
@@ -36,5 +36,5 @@ if [ "$common" != 0 ]; then
   mkdir "$folder" || exit
 fi
 exec 4>&1
-status=$({ { save; echo $? >&3; } | gzip -1 >&4; } 3>&1)
+status=$({ { save; echo $? >&3; } | COMPRESS -1 >&4; } 3>&1)
 exit "$status"

@@ -4,7 +4,7 @@ notes:
   - >-
     Built, imported and loaded images are created on the first host that has the inputs and copied to the others, so all hosts have the same ID. Pulls run on every host. Hosts pull or receive in groups of up to four, with a limit of two hours; with the keyword `timeout`, one after the other. A missing base image is no reason to rebuild. A directory is imported once, and its content is not compared.
   - >-
-    A copy passes through the control machine and omits the layers of base images that both hosts have, if the archive has the layout of docker 24 or older. The source host then needs space for the image in `/var/tmp`.
+    A copy passes through the control machine and omits the layers of base images that both hosts have, if the archive has the layout of docker 24 or older. The source host then needs space for the image in `/var/tmp`. A copy is faster if both hosts have `zstd`.
   - >-
     Build arguments are passed in docker's environment and never shown. Docker writes those of the last stage into the image's history: use a secret in an earlier stage and copy the result, as `templates/ssh/Dockerfile.ftl` does.
   - >-

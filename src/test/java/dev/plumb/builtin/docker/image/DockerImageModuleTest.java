@@ -129,6 +129,30 @@ class DockerImageModuleTest {
     }
 
     @Test
+    void compressesWithZstdOnlyIfBothHostsHaveIt() {
+      on(withZstd(with(BUILD, NEW)), withZstd(amd64(Map.of())), NOTHING)
+          .plan()
+          .needs(
+              """
+              node1: image: absent -> as on node0
+                run docker load with zstd on what docker save app:1 prints on node0
+              node2: image: absent -> as on node0
+                run docker load on what docker save app:1 prints on node0
+              """);
+      on(with(BUILD, NEW), withZstd(amd64(Map.of())))
+          .plan()
+          .needs(
+              """
+              node1: image: absent -> as on node0
+                run docker load on what docker save app:1 prints on node0
+              """);
+    }
+
+    private static Images withZstd(Images host) {
+      return new Images(host.images(), host.architecture(), "", host.dockerfile(), true);
+    }
+
+    @Test
     void copiesTheImageOverADifferentBuild() {
       on(with(BUILD, NEW), with(BUILD, OTHER))
           .plan()
@@ -466,7 +490,7 @@ class DockerImageModuleTest {
           .map(Object::toString)
           .containsExactly(
               "docker inspect --type image -- app:1 base:latest",
-              "uname -m",
+              "architecture and zstd",
               "read the Dockerfile of app:1");
     }
 
