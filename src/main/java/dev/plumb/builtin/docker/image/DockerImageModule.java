@@ -52,13 +52,18 @@ public final class DockerImageModule
   public Probe<ImageState> probe(ImageSpec spec) {
     Probe<ImageState> images =
         DockerInspection.probe("image", spec.inspectedNames())
-            .and(Probe.output(Command.shell("# architecture and zstd\nuname -m && { command -v zstd || :; }")), ImageState::of);
+            .and(
+                Probe.output(
+                    Command.shell(
+                        "# architecture and zstd\nuname -m && { command -v zstd || :; }")),
+                ImageState::of);
     if (KeptDockerfile.appliesTo(spec)) {
       return images.and(
           KeptDockerfile.probe(spec),
           (state, text) ->
               state instanceof ImageState.Images found
-                  ? new ImageState.Images(found.images(), found.architecture(), "", text, found.hasZstd())
+                  ? new ImageState.Images(
+                      found.images(), found.architecture(), "", text, found.hasZstd())
                   : state);
     }
     return spec.hostDirectory()

@@ -317,7 +317,11 @@ final class ImagePlanner {
             "image",
             found(host).map(old -> shortId(old.id())).orElse("absent"),
             "as on " + from,
-            ImageSteps.transfer(image, from, commonBases(host, from), images(host).hasZstd() && images(from).hasZstd())));
+            ImageSteps.transfer(
+                image,
+                from,
+                commonBases(host, from),
+                images(host).hasZstd() && images(from).hasZstd())));
   }
 
   /** Returns the ids of the base images that both hosts have. */

@@ -23,7 +23,12 @@ sealed interface ImageState {
    * @param context the digest of a context on the host, if the task compares it
    * @param dockerfile the one of the last build on this host, if it was kept
    */
-  record Images(Map<String, Image> images, String architecture, String context, Bytes dockerfile, boolean hasZstd)
+  record Images(
+      Map<String, Image> images,
+      String architecture,
+      String context,
+      Bytes dockerfile,
+      boolean hasZstd)
       implements ImageState {
     Images(Map<String, Image> images, String architecture, String context, Bytes dockerfile) {
       this(images, architecture, context, dockerfile, false);
@@ -93,7 +98,8 @@ sealed interface ImageState {
             images.put(
                 name,
                 new Image(shown.text("Id"), shown.object("Config").map("Labels"), content(shown))));
-    return new Images(images, system.lines().findFirst().orElse(""), "", Bytes.EMPTY, system.lines().count() > 1);
+    return new Images(
+        images, system.lines().findFirst().orElse(""), "", Bytes.EMPTY, system.lines().count() > 1);
   }
 
   private static String content(JsonView image) {

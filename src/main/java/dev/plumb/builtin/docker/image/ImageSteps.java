@@ -111,7 +111,11 @@ final class ImageSteps {
     List<String> words = new ArrayList<>(List.of(image));
     words.addAll(held);
     return ConcurrentSteps.pipe(
-        zstd ? Command.shell("# docker load with zstd\nzstd -d | docker load") : Command.of("docker", "load"), from, SAVE.with("COMPRESS", zstd ? "zstd" : "gzip").command(words.toArray(String[]::new)));
+        zstd
+            ? Command.shell("# docker load with zstd\nzstd -d | docker load")
+            : Command.of("docker", "load"),
+        from,
+        SAVE.with("COMPRESS", zstd ? "zstd" : "gzip").command(words.toArray(String[]::new)));
   }
 
   static Step tag(String image, String name) {
