@@ -37,6 +37,11 @@
     - name: write the timer of the backups
       template: {src: plumb-backup.timer.ftl, dest: "${backup_timer_file}", mode: '0644'}
 
+    # Only a warning: the backups of a released cluster can have such a file.
+    - name: check the drop-ins of the backups
+      unit_drop_ins: {name: "${item}", host: "${inventory_hostname}", accepted: "${cluster_accepted_drop_ins}"}
+      loop: [plumb-backup, plumb-backup.timer]
+
     - name: run the timer of the backups
       service:
         name: plumb-backup.timer

@@ -1,7 +1,8 @@
 #!/bin/sh
 # usage: SERVICE [VARIABLES [packaged [DAEMON.JSON]]]    VARIABLES is a pattern for the start of the names that the daemon reads as flags
 # Prints "PATH sets KEY", "PATH adds NAME", "PATH limits KEY" and "the process has WORD". "because REASON" says why the daemon may need these lines.
-unit=$1.service own=/etc/systemd/system/$1.service settings=$4
+case $1 in *.timer) unit=$1 ;; *) unit=$1.service ;; esac
+own=/etc/systemd/system/$unit settings=$4
 export variables="$2" packaged="$3"
 show() { systemctl show --property="$1" --value -- "$unit"; }
 

@@ -1,7 +1,7 @@
 doc: Reports what overrides a setting of a unit's own file, or gives its daemon other flags. With repair, it disables such flags.
 args:
   name:
-    doc: The service, whose file is in /etc/systemd/system.
+    doc: The service, or a timer with its suffix, whose file is in /etc/systemd/system.
     example: http-proxy
   host:
     doc: The name of the host, for the warning.

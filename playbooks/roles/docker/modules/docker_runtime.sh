@@ -6,6 +6,7 @@ pid=$(systemctl show --property=MainPID --value docker.service) || exit
 containerd=$(systemctl show --property=MainPID --value containerd.service) || exit
 [ "$containerd" = 0 ] || [ "/proc/$pid/ns/mnt" -ef "/proc/$containerd/ns/mnt" ] || ! grep -qa -e --containerd= "/proc/$pid/cmdline" ||
   [ "$(systemctl show --property=MountFlags --value docker.service)" = shared ] || [ "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || echo mounts
+[ -z "$(find /run/docker.sock -perm -o+w 2>/dev/null)" ] || systemctl show --property=SocketMode docker.socket | grep -q '[2367]$' || echo socket
 runc=$(command -v runc) && ! "$runc" --version 2>&1 | grep -q '^spec: ' && echo runtime "$runc"
 root=$(find "/proc/$pid/fd" -lname '*/volumes/metadata.db*' -printf '%l' -quit 2>/dev/null)
 root=$(dirname "$(dirname "$root")")

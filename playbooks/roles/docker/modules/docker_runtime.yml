@@ -1,4 +1,6 @@
 doc: Requires what a running dockerd needs to start a container, and restores its directories.
+args:
+  host: {default: a host, doc: "The name of the host, for a warning.", example: node0}
 vars:
   lines: ${found?split("\n")}
   directories: ${lines?filter(line -> line?starts_with("directory "))?map(line -> line?keep_after(" "))}
@@ -6,6 +8,11 @@ vars:
   damaged_root: ${found?keep_after("layer ")}
 probes:
   found: {script: [docker_runtime.sh], concurrent: true}
+expects:
+  - that: '!lines?seq_contains("socket")'
+    message: |
+      On ${host}, each user can become root through docker's socket. If that is intended, set SocketMode=0666 in a drop-in of docker.socket. Otherwise run there:
+          chmod o= /run/docker.sock
 properties:
   directories:
     when: directories?has_content

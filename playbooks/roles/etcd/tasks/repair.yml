@@ -1,3 +1,10 @@
+# The mask has taken the place of the unit's file.
+- name: unmask etcd
+  command:
+    argv: [systemctl, unmask, --, "${etcd_unit}.service"]
+    onlyif: test ${quote("/etc/systemd/system/" + etcd_unit + ".service")} -ef /dev/null
+  when: etcd_state == "present"
+
 - import_tasks: ../../cluster/tasks/drop_ins.yml
   vars: {cluster_unit: "${etcd_unit}", cluster_unit_variables: ETCD_}
 

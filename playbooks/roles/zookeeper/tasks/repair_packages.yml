@@ -1,6 +1,11 @@
 - name: verify the files of ZooKeeper
   package_files: {name: "${zookeeper_packages}"}
 
+- name: verify the libraries of ZooKeeper
+  package_files:
+    name: [libcommons-cli-java, libcommons-io-java, libdropwizard-metrics-java, libjackson2-annotations-java, libjackson2-core-java,
+           libjackson2-databind-java, libjetty9-java, liblog4j1.2-java, libnetty-java, libslf4j-java, libsnappy-java]
+
 # No package has this link among its files, and systemd would not name it.
 - name: find Java
   stat: {path: /usr/bin/java, follow: true, get_checksum: false}

@@ -35,10 +35,10 @@ public record HostChoice(PlumbModule<?, ?> module, Task task) {
   public List<Diagnostic> warnings(int hosts) {
     List<Diagnostic> warnings = new ArrayList<>();
     if (isDelegated() && needsAllMembers()) {
-      warnings.add(ignored("delegate_to"));
+      warnings.add(ignored("\"delegate_to\" or a local connection"));
     }
     if (task.inherited().options().runOnce() && hosts > 1 && !obeysRunOnce()) {
-      warnings.add(ignored("run_once"));
+      warnings.add(ignored("\"run_once\""));
     }
     return warnings;
   }
@@ -51,7 +51,7 @@ public record HostChoice(PlumbModule<?, ?> module, Task task) {
     return Diagnostic.warning(
         "Keyword ignored",
         task.location().place(),
-        "%s plans for all hosts of its task together, and acts on them in spite of \"%s\". Remove the keyword, and choose the hosts with \"hosts\" or \"when\"."
+        "%s plans for all hosts of its task together, and acts on them in spite of %s. Remove the keyword, and choose the hosts with \"hosts\" or \"when\"."
             .formatted(module.name(), keyword));
   }
 }
