@@ -25,10 +25,10 @@
     policy: ${firewall_is_needed?then(firewall_chain_policy!omit, firewall_former_policy!omit)}
     persist: ${firewall_persist}
     rules: ${firewall_is_needed?then(firewall_chain_rules, omit)}
-  when: firewall_ipv6?? && (firewall_is_needed || firewall_findings?seq_contains("ipv6 has the chain"))
+  when: firewall_is_needed || firewall_findings?seq_contains("ipv6 has the chain")
   vars:
     firewall_chain_version: ipv6
-    firewall_is_needed: ${bool(firewall_ipv6) && firewall_chain_rules?has_content}
+    firewall_is_needed: ${bool(firewall_ipv6!false) && firewall_chain_rules?has_content}
 
 - name: remove the note of the policy
   file: {path: "${firewall_policy_note}.${item}", state: absent}

@@ -9,7 +9,10 @@ firewall_cluster_rules: >-
 
 # A run can start at a later task.
 firewall_findings: ${(firewall_found.stdout_lines)![]}
-firewall_closed_versions: ${bool(firewall_http_only)?then(["ipv4"] + bool(firewall_ipv6!false)?then(["ipv6"], []), [])}
+# Rules that are not saved can look like those of firewall_http_only, so their host needs the note too.
+firewall_closed_versions: >-
+  ${(bool(firewall_http_only) || !bool(firewall_persist) && (firewall_rules + firewall_ipv6_rules)?has_content)
+  ?then(["ipv4"] + bool(firewall_ipv6!false)?then(["ipv6"], []), [])}
 
 # The rest is for the firewall_chain_version of a task.
 firewall_is_for_ipv6: ${(firewall_chain_version!"") == "ipv6"}

@@ -4,7 +4,7 @@
 - name: begin the Jupyter image of a new cluster
   command:
     argv: [docker, build, --quiet, --force-rm, "-"]
-    stdin: ${template("jupyter/Dockerfile.ftl")}
+    stdin: ${template("../templates/jupyter/Dockerfile.ftl")}
     unless: docker inspect --type image -- ${quote(jupyter_image)}
   async: 1800
   poll: 0

@@ -51,6 +51,29 @@ class FirewallPlaybookLabTest {
     assertThat(output("node0", "cat /etc/plumb/iptables/*")).doesNotContain("ACCEPT");
   }
 
+  @Test
+  void doesNotTakeTheOwnersRulesForItsOwn() {
+    output("node0", "iptables -A INPUT -p tcp --dport 22 -j ACCEPT; iptables -P INPUT DROP");
+
+    converge(
+        """
+        firewall_persist: false, firewall_rules: [{in_interface: lo, jump: ACCEPT}, \
+        {ctstate: [ESTABLISHED], jump: ACCEPT}, {protocol: tcp, destination_port: 443, jump: ACCEPT}]\
+        """);
+    converge("firewall_persist: false");
+
+    assertThat(output("node0", "iptables -S INPUT")).contains("-P INPUT DROP");
+  }
+
+  @Test
+  void opensIpv6AgainWithoutItsSetting() {
+    converge(HTTP_ONLY);
+
+    converge("firewall_ipv6: null");
+
+    assertPolicies("ACCEPT");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"firewall_persist: true", "firewall_persist: false"})
   void takesItsOwnPolicyBack(String persistence) {

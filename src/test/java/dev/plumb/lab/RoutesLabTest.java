@@ -30,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The rows of {@code RoutesTest} that need a real host, and plumb's own modules on their routes.
@@ -187,16 +186,25 @@ class RoutesLabTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--safe", "--no-safe"})
-  void letsABootstrapAsRootForbidTheLoginOfRoot(String mode) throws IOException {
+  @CsvSource({"deploy, --safe", "deploy, --no-safe", "admin, --safe"})
+  void letsABootstrapAsRootForbidTheLoginOfRoot(String user, String mode) throws IOException {
     String asRoot = "vars: {ansible_user: root, ansible_port: 22}";
     try {
-      apply("node0", "deploy", sshd("DenyUsers root", asRoot), mode).endedWith(0);
+      apply("node0", user, sshd("DenyUsers root", asRoot), mode).endedWith(0);
 
       on("node0", "true").endedWith(255);
     } finally {
       output("deploy@node0", "sudo sh -c '" + RESET + "'");
     }
+  }
+
+  @Test
+  void warnsIfOnlyTheLoginOfABlockIsLeft() throws IOException {
+    String block = sshd("DenyUsers deploy", "vars: {ansible_user: root, ansible_port: 22}");
+
+    Ran run = apply("node0", "deploy", "pre_tasks: [{ping: {}}]\n" + block);
+
+    assertThat(run.endedWith(0).out()).contains("Login has changed", "ansible_user: root");
   }
 
   @Test

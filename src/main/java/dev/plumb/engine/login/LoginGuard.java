@@ -287,14 +287,15 @@ public final class LoginGuard {
   private PossibleLogin declared(HostSessions sessions, Backup saved) {
     Target old = saved.login().target();
     Target named = play.flatMap(last -> sessions.declaredLogin(old.host(), last)).orElse(old);
-    // Only the task may have the password that root requires.
-    boolean becomesAsTask =
-        !saved.session().equals(saved.usual()) && named.login().user().equals(old.login().user());
-    return new PossibleLogin(
-        becomesAsTask
-            ? new Target(named.host(), named.kind(), named.address(), named.login(), old.become())
-            : named,
-        saved.root());
+    if (saved.session().equals(saved.usual())) {
+      return new PossibleLogin(named, saved.root());
+    }
+    // Only a task may have the password that root requires.
+    return named.login().user().equals(old.login().user())
+        ? new PossibleLogin(
+            new Target(named.host(), named.kind(), named.address(), named.login(), old.become()),
+            saved.root())
+        : new PossibleLogin(named, newLogin.usualUser());
   }
 
   /**
@@ -469,7 +470,10 @@ public final class LoginGuard {
               : refusal(saved, attempts));
     }
     endTrials(saved.session());
-    if (working.isPresent() && !List.of(declared, saved.login()).contains(working.get())) {
+    // The login of one task does not serve the others.
+    boolean hadTwoLogins = saved.hasOwnLogin() && saved.usual().loginKey().isPresent();
+    List<PossibleLogin> known = hadTwoLogins ? List.of(declared) : List.of(declared, saved.login());
+    if (working.isPresent() && !known.contains(working.get())) {
       warn.accept(
           Diagnostic.warning(
               "Login has changed",

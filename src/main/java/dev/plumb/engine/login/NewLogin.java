@@ -128,6 +128,11 @@ public final class NewLogin {
         && session.target().filter(target -> target.kind() == Target.Kind.SSH).isPresent();
   }
 
+  /** Returns the user that the host's usual login is known to become. */
+  RunAs usualUser() {
+    return hasUsedUsualLogin ? as : RunAs.LOGIN;
+  }
+
   /** Returns whether an undo would need this connection. */
   public boolean dependsOn(HostSession session, boolean isUsual) {
     return substitute.map(session::equals).orElse(isUsual);
