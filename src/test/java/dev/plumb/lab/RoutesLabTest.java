@@ -169,9 +169,10 @@ class RoutesLabTest {
   @Test
   void keepsAFileOfTheOnlyTaskThatHasThePassword() throws IOException {
     String tasks =
-        "tasks: [{command: 'true'}, {copy: {dest: /mnt/x, content: x}, become: true, %s}]";
+        "tasks: [{command: 'true'}, {copy: {dest: /mnt/x, content: x}, become: true, %s}]"
+            .formatted(PASSWORD);
 
-    Ran run = apply("node0", "admin", tasks.formatted(PASSWORD), "--safe");
+    Ran run = apply("node0", "admin", tasks, "--safe");
 
     assertThat(run.endedWith(0).out()).doesNotContain("Warning");
     assertThat(output("node0", "cat /mnt/x")).isEqualTo("x");
@@ -322,9 +323,10 @@ class RoutesLabTest {
   }
 
   private Ran apply(String hosts, String user, String play, String... options) throws IOException {
-    String head = "- hosts: %s\n  gather_facts: false\n  vars: {ansible_user: %s, deputy: node0}\n";
-    Path site =
-        Files.writeString(folder.resolve("site.yml"), head.formatted(hosts, user) + play.indent(2));
+    String head =
+        "- hosts: %s\n  gather_facts: false\n  vars: {ansible_user: %s, deputy: node0}\n"
+            .formatted(hosts, user);
+    Path site = Files.writeString(folder.resolve("site.yml"), head + play.indent(2));
     List<String> words =
         new ArrayList<>(
             List.of(
