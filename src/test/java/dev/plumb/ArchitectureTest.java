@@ -446,6 +446,7 @@ class ArchitectureTest {
           row(
               "engine.undo",
               "What a run saves on its hosts for an undo",
+              "shell",
               "module.internal",
               "engine.hook",
               "json",

@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.prepare.ProbeOptions;
@@ -29,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,7 @@ public final class EngineRun {
   private final OutageCheck outages;
   private final List<PlayRun> plays = new ArrayList<>();
   private final NavigableMap<HostName, List<String>> undone = new TreeMap<>();
+  private final Map<HostName, HealthAfterUndo> healthAfterUndo = new HashMap<>();
   private final Map<HostName, NotUndone> notUndone = new TreeMap<>();
   private final List<HostName> stopped = new ArrayList<>();
   private final List<HostName> notAttempted = new ArrayList<>();
@@ -269,7 +272,8 @@ public final class EngineRun {
             notAttempted,
             undone,
             List.copyOf(notUndone.values()),
-            outages.outages());
+            outages.outages(),
+            healthAfterUndo);
     context.events().publish(ended);
     return ended;
   }
@@ -373,7 +377,8 @@ public final class EngineRun {
   }
 
   /** Notes for the summary that the changes of a host were taken back, except for some. */
-  public void noteUndone(HostName host, List<String> remaining) {
+  public void noteUndone(HostName host, List<String> remaining, Optional<HealthAfterUndo> found) {
+    found.ifPresent(answers -> healthAfterUndo.put(host, answers));
     undone.put(host, remaining);
     notUndone.remove(host);
   }

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.SourceText;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
+import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Leftover;
@@ -119,7 +120,8 @@ public final class RecordedEvents {
                       .toList(),
                   list("outages").stream()
                       .map(each -> new RecordedEvents(((Value.Entries) each).map()).outage())
-                      .toList());
+                      .toList(),
+                  health());
           default -> null;
         });
   }
@@ -350,6 +352,19 @@ public final class RecordedEvents {
           host.list("remains").stream().map(Value::toString).toList());
     }
     return undone;
+  }
+
+  private Map<HostName, HealthAfterUndo> health() {
+    Map<HostName, HealthAfterUndo> health = new TreeMap<>();
+    for (Value each : list("undone")) {
+      RecordedEvents host = new RecordedEvents(((Value.Entries) each).map());
+      if (host.fields.containsKey("health_answered")) {
+        health.put(
+            new HostName(host.text("host")),
+            new HealthAfterUndo(host.count("health_passed"), host.count("health_answered")));
+      }
+    }
+    return health;
   }
 
   private Outage outage() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Leftover;
@@ -65,6 +66,11 @@ final class ReportJson {
       for (var host : ended.undone().entrySet()) {
         json.writeStartObject();
         json.writeStringField("host", host.getKey().value());
+        HealthAfterUndo health = ended.health().get(host.getKey());
+        if (health != null) {
+          json.writeNumberField("health_passed", health.passed());
+          json.writeNumberField("health_answered", health.answered());
+        }
         json.writeArrayFieldStart("remains");
         for (String change : host.getValue()) {
           json.writeString(change);

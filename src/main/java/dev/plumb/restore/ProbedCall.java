@@ -80,6 +80,13 @@ public record ProbedCall<S extends Record, T>(
   }
 
   @SuppressWarnings("unchecked") // As above.
+  private Optional<Undoable<S, Object>> undoable() {
+    return DecoratedModule.innermost(module) instanceof Undoable<?, ?> own
+        ? Optional.of((Undoable<S, Object>) own)
+        : Optional.empty();
+  }
+
+  @SuppressWarnings("unchecked") // As above.
   private static Object inner(TaskModule<?, ?> module, Object state) {
     return module instanceof DecoratedModule<?, ?, ?> outer
         ? inner(outer.inner(), ((DecoratedModule<?, Object, ?>) outer).innerState(state))
@@ -154,7 +161,7 @@ public record ProbedCall<S extends Record, T>(
 
   /** Returns what an undo must restore after these changes have led to a state. */
   public UndoScope undoScope(List<Change> changes, T after) {
-    return reversible()
+    return undoable()
         .flatMap(own -> own.undoScope(spec, inner(module, state), inner(module, after)))
         .orElseGet(() -> ofFootprint(changes));
   }

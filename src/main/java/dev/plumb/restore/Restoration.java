@@ -78,7 +78,7 @@ public sealed interface Restoration permits FormerFile, Restoration.OfThing, Res
                 && DecoratedModule.innermost(modules.find(left.module()).orElseThrow().module())
                     instanceof Restorer own
             ? Optional.of(own.restore(left, desired))
-            : Optional.empty();
+            : RepeatedCommand.of(this).map(RepeatedCommand::probe);
       } catch (BadInputException
           | IllegalArgumentException
           | IndexOutOfBoundsException

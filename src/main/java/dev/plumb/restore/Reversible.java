@@ -4,12 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A module that states more about its changes than its footprint shows. All methods are pure. */
-public interface Reversible<S extends Record, T> {
-  /** Returns the sentences for its page on what an undo and a prune do. */
-  default String reversal() {
-    return "An undo restores what it changed. A prune removes what it made.";
-  }
-
+public interface Reversible<S extends Record, T> extends Undoable<S, T> {
   /** Returns what a call declares and prune can list, each as the state has it. */
   default List<Thing> things(S spec, T state) {
     return List.of();
@@ -22,15 +17,6 @@ public interface Reversible<S extends Record, T> {
 
   /** Returns what the call would overwrite with its own thing, such as a line that matches. */
   default Optional<Thing> replaced(S spec, T state) {
-    return Optional.empty();
-  }
-
-  /**
-   * Returns what an undo must restore; empty if the footprint shows that.
-   *
-   * @param after the expected or the found state; for an action, the same as before
-   */
-  default Optional<UndoScope> undoScope(S spec, T before, T after) {
     return Optional.empty();
   }
 }

@@ -25,6 +25,9 @@ public record UndoScope(List<PathUse> paths, List<Transition> things, boolean co
    */
   public static final String CONTAINERS = "state of";
 
+  /** The kind of a checkout's commit. Its handler does not run again either. */
+  public static final String CHECKOUT = "commit of";
+
   /** The change of a thing. */
   public record Transition(Thing before, Thing after) {}
 
@@ -53,6 +56,10 @@ public record UndoScope(List<PathUse> paths, List<Transition> things, boolean co
 
   public boolean hasContainers() {
     return things.stream().anyMatch(each -> each.before().kind().equals(CONTAINERS));
+  }
+
+  public boolean hasCheckout() {
+    return things.stream().anyMatch(each -> each.before().kind().equals(CHECKOUT));
   }
 
   public UndoScope completeIf(boolean condition) {

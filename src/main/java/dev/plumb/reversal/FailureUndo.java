@@ -7,6 +7,7 @@ import dev.plumb.engine.OutageCheck;
 import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
@@ -394,7 +395,7 @@ final class FailureUndo {
    *
    * @param interrupted the runs that this one has continued there, the latest first
    */
-  void summarize(HostRun host, Set<SavedRun> interrupted) {
+  void summarize(HostRun host, Set<SavedRun> interrupted, Optional<HealthAfterUndo> health) {
     HostName name = host.name();
     String undone = lastUndone.get(name);
     boolean isUnfinished = undone != null && !restored.contains(name);
@@ -404,9 +405,12 @@ final class FailureUndo {
     }
     List<String> down = outages.remaining(name);
     if (undone != null) {
-      run.noteUndone(
-          name,
-          Stream.concat(down.stream(), remaining.getOrDefault(name, Set.of()).stream()).toList());
+      List<String> rest = new ArrayList<>(down);
+      if (health.filter(found -> found.answered() == 0).isPresent()) {
+        rest.add("its health is unknown");
+      }
+      rest.addAll(remaining.getOrDefault(name, Set.of()));
+      run.noteUndone(name, rest, health);
     }
     Optional<String> earlier =
         interrupted.stream()

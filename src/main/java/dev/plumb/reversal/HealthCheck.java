@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.Stage;
+import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.hook.Confinement;
@@ -24,6 +25,8 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -61,6 +64,9 @@ final class HealthCheck {
   private final Map<HostName, Set<String>> passed = new ConcurrentHashMap<>();
 
   private final Set<HostName> reported = new HashSet<>();
+
+  /** For each undone host, whether its health checks have passed since, by their keys. */
+  private final Map<HostName, Map<String, Boolean>> sinceUndo = new HashMap<>();
 
   /** By key: the latest answers that have failed, although they did not pass before either. */
   private final Map<String, Answer> neverPassed = new LinkedHashMap<>();
@@ -136,6 +142,8 @@ final class HealthCheck {
     for (Answer answer : context.interruption().isRequested() ? List.<Answer>of() : answers) {
       HostName host = answer.result().host();
       neverPassed.remove(answer.key());
+      Optional.ofNullable(sinceUndo.get(host))
+          .ifPresent(own -> own.put(answer.key(), !answer.hasFailed()));
       if (!answer.hasFailed()) {
         run.outages().recovered(host, answer.title());
       } else if (!isRegression(answer)) {
@@ -162,7 +170,16 @@ final class HealthCheck {
   void afterUndo(List<HostRun> hosts, Play play) {
     List<HostName> asked =
         Stream.concat(EngineRun.names(hosts).stream(), reported.stream()).toList();
+    hosts.forEach(host -> sinceUndo.put(host.name(), new HashMap<>()));
     Set<HostRun> _ = compare(Optional.of(asked), hosts, play);
+  }
+
+  /** Returns the answers of a host after its undo; empty if the playbook has no question for it. */
+  Optional<HealthAfterUndo> finding(HostName host) {
+    Collection<Boolean> answers = sinceUndo.getOrDefault(host, Map.of()).values();
+    return answers.isEmpty() && passed.getOrDefault(host, Set.of()).isEmpty()
+        ? Optional.empty()
+        : Optional.of(new HealthAfterUndo(Collections.frequency(answers, true), answers.size()));
   }
 
   /** Names the tasks that protect nothing, each on one of its hosts. */

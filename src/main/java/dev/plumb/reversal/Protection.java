@@ -38,6 +38,7 @@ final class Protection {
   private final DueComparisons due;
   private final InterruptedRuns earlier;
   private final FailureUndo failures;
+  private final FirewallCheck firewalls;
 
   Protection(EngineRun run) {
     this.run = run;
@@ -48,6 +49,7 @@ final class Protection {
     this.due = new DueComparisons(context.undo(), context.applied());
     this.earlier = new InterruptedRuns(run, due, health);
     this.failures = new FailureUndo(run);
+    this.firewalls = new FirewallCheck(run, due);
   }
 
   /** Must be called before the first change. */
@@ -178,6 +180,8 @@ final class Protection {
   private boolean judge(Turn turn) {
     Set<HostRun> byTask =
         turn.hosts().stream().filter(HostRun::isFailed).collect(Collectors.toSet());
+    firewalls.compare(
+        turn.hosts().stream().filter(host -> !failures.isJudged(host)).toList(), turn.play());
     Set<HostRun> suspects = new LinkedHashSet<>(turn.hosts());
     // The protection of the login may start sshd again. After a failure, the undo comes first.
     logIn(
@@ -225,14 +229,14 @@ final class Protection {
       afterUndo(still, turn);
     }
     List<HostRun> _ = failures.regressions().repeat(hosts);
-    hosts.forEach(host -> failures.summarize(host, earlier.of(host)));
+    hosts.forEach(host -> failures.summarize(host, earlier.of(host), health.finding(host.name())));
   }
 
   private void undoOnTrial(List<HostRun> hosts, Turn turn) {
     failures.undoOnTrial(hosts, turn.plays(), turn.play());
     List<HostRun> undone = hosts.stream().filter(failures::isUndone).toList();
     afterUndo(undone, turn);
-    undone.forEach(host -> failures.summarize(host, earlier.of(host)));
+    undone.forEach(host -> failures.summarize(host, earlier.of(host), health.finding(host.name())));
     if (undone.size() < hosts.size()) {
       // The services of the others were restarted twice.
       Set<HostRun> _ = outages.compare(hosts, turn.isLast(), turn.isEnd(), turn.play());
@@ -244,6 +248,7 @@ final class Protection {
       return;
     }
     outages.afterUndo(hosts, turn.play());
+    firewalls.afterUndo(hosts);
     List<HostRun> lockedOut =
         hosts.stream().filter(host -> outages.isDown(host.name(), Outage.LOGIN)).toList();
     lockedOut.forEach(host -> host.login().newLogin().repeat());

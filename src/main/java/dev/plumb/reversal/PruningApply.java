@@ -7,11 +7,14 @@ import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.value.HostName;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -119,6 +122,8 @@ public final class PruningApply implements RunExecutor {
                             one.roundTrips() + other.roundTrips())));
     SortedMap<HostName, List<String>> undone = new TreeMap<>(applied.undone());
     undone.putAll(pruned.undone());
+    Map<HostName, HealthAfterUndo> health = new HashMap<>(applied.health());
+    health.putAll(pruned.health());
     return new Event.RunEnded(
         hosts,
         applied.duration().plus(pruned.duration()),
@@ -127,7 +132,8 @@ public final class PruningApply implements RunExecutor {
         applied.notAttempted(),
         undone,
         Stream.concat(applied.notUndone().stream(), pruned.notUndone().stream()).toList(),
-        Stream.concat(applied.outages().stream(), pruned.outages().stream()).toList());
+        Stream.concat(applied.outages().stream(), pruned.outages().stream()).toList(),
+        health);
   }
 
   @Override

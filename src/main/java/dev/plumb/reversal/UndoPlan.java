@@ -18,11 +18,14 @@ import dev.plumb.engine.undo.RestoreCall;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.engine.undo.UndoLog;
 import dev.plumb.engine.undo.UndoOrder;
+import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.RunAs;
 import dev.plumb.restore.FormerFile;
 import dev.plumb.restore.PathThings;
+import dev.plumb.restore.RepeatedCommand;
 import dev.plumb.restore.Restoration;
 import dev.plumb.restore.Thing;
+import dev.plumb.shell.SimpleCommand;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
@@ -61,6 +64,9 @@ final class UndoPlan {
 
   /** Those that stay because of foreign content, which is no obstacle. */
   private final Map<HostName, List<String>> directories = new ConcurrentHashMap<>();
+
+  /** The commands that do not run again, which is no obstacle either. */
+  private final Map<HostName, Set<String>> notRepeated = new ConcurrentHashMap<>();
 
   /** For each file whose newer version is to be kept, the path that this gets. */
   private final Map<HostName, List<String>> kept = new ConcurrentHashMap<>();
@@ -281,6 +287,7 @@ final class UndoPlan {
   List<String> remaining(HostRun host) {
     List<String> all = new ArrayList<>(stays(host.name()));
     refusals.getOrDefault(host.name(), List.of()).forEach(call -> all.add(call.item().describe()));
+    all.addAll(notRepeated.getOrDefault(host.name(), Set.of()));
     all.addAll(directories.getOrDefault(host.name(), List.of()));
     if (host.isFailed()) {
       all.add(UNFINISHED);
@@ -309,6 +316,7 @@ final class UndoPlan {
 
   /**
    * Drops the handlers that the current run has not reached: their services never saw the change.
+   * Those stay that may return the host to a balancer.
    */
   void dropUnreachedHandlers() {
     restorations.forEach(
@@ -318,7 +326,11 @@ final class UndoPlan {
                 .forEach(
                     (marker, as) -> {
                       HostRun host = each.host();
-                      if (!host.handlers().hasStarted(marker)) {
+                      if (!host.handlers().hasStarted(marker)
+                          && !context
+                              .undo()
+                              .repetitions(host.name())
+                              .completesSequence(marker, host.handlers()::hasPassed)) {
                         each.handlers().remove(marker);
                         if (!refusals.containsKey(host.name())
                             && logs.getOrDefault(host.name(), Map.of()).values().stream()
@@ -354,7 +366,80 @@ final class UndoPlan {
                         Place.NONE,
                         "On " + HostName.join(names) + ", " + list(all) + remedy)));
     new TreeMap<>(kept).forEach(this::nameKeptVersions);
-    restorations.run(task, work, plays);
+    work.forEach(this::withholdHandlers);
+    work.forEach(this::dropRestartsOfRemoved);
+    // After a failure, each host of the undo is broken already.
+    new UndoBatches(restorations, task, plays).run(work, !isAfterFailure());
+    work.forEach(each -> each.host().withhold(_ -> false));
+    new TreeMap<>(notRepeated)
+        .forEach(
+            (host, all) ->
+                context
+                    .events()
+                    .warn(
+                        Diagnostic.warning(
+                            "Commands not repeated",
+                            Place.NONE,
+                            "On %s, the undo neither takes back nor repeats these commands. If the former release needs one, apply that release:\n    %s"
+                                .formatted(host, String.join("\n    ", all)))));
+  }
+
+  private boolean isAfterFailure() {
+    return restorations.shared().hosts().isTakingBack();
+  }
+
+  private void noteNotRepeated(HostName host, String task) {
+    notRepeated.computeIfAbsent(host, _ -> new LinkedHashSet<>()).add(task);
+  }
+
+  private void withholdHandlers(Restorations.Work each) {
+    HostName host = each.host().name();
+    Map<String, String> once = new TreeMap<>();
+    logs.getOrDefault(host, Map.of()).values().forEach(log -> once.putAll(log.once()));
+    once.values().forEach(task -> noteNotRepeated(host, task));
+    Set<String> unreached =
+        each.handlers().keySet().stream()
+            .map(HandlerMarkers::name)
+            .filter(name -> isAfterFailure() && !each.host().handlers().hasStarted(name))
+            .collect(Collectors.toSet());
+    each.host()
+        .withhold(
+            call -> {
+              Task task = call.instance().task();
+              if (once.containsKey(HandlerMarkers.name(task))) {
+                return true;
+              }
+              boolean isOneWay = context.undo().repetitions(host).isOneWay(call);
+              if (isOneWay && !unreached.contains(HandlerMarkers.name(task))) {
+                noteNotRepeated(host, "\"%s\" (%s)".formatted(task.name(), task.module()));
+              }
+              return isOneWay;
+            });
+  }
+
+  /** A command cannot restart what the undo removes, and must not start what it stops. */
+  private void dropRestartsOfRemoved(Restorations.Work each) {
+    Set<String> gone = new HashSet<>();
+    for (RestoreCall call : each.calls()) {
+      call.stopped().ifPresent(unit -> gone.add(unit.name()));
+      if (call.item() instanceof FormerFile file && file.before().mode() == 0) {
+        gone.add(file.path().replaceFirst(".*/systemd/(system|user)/", ""));
+      }
+    }
+    for (RestoreCall call : List.copyOf(each.calls())) {
+      RepeatedCommand.of(call.item())
+          .filter(
+              restart ->
+                  Stream.concat(
+                          SimpleCommand.names(restart.command().words()),
+                          restart.command().folder().stream())
+                      .anyMatch(name -> gone.contains(name) || gone.contains(name + ".service")))
+          .ifPresent(
+              restart -> {
+                each.calls().remove(call);
+                noteNotRepeated(each.host().name(), restart.task());
+              });
+    }
   }
 
   private void nameKeptVersions(HostName host, List<String> paths) {

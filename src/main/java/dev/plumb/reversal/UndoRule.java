@@ -9,7 +9,7 @@ enum UndoRule {
   LOST(false, "plumb has lost its connection or its lock."),
   BROKEN(
       true,
-      "Something that worked before is broken: a service, its configuration files, a health check or the login."),
+      "Something that worked before is broken: a service, its configuration files, a health check, the firewall or the login."),
   FINISHED(false, "All tasks have succeeded, so only something new has failed."),
   BINDING_CHANGE(false, "The run has changed a package, an account or a database."),
   REGRESSION(true, "A test fails that passed before the run or in the last apply."),

@@ -68,7 +68,7 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                           "The run is undone already. To find the ID of an earlier one:\n    plumb undo --list"));
             }
           }
-          List<PlayRun> plays = plan.hasHandlers() ? playsWithHandlers() : List.of();
+          List<PlayRun> plays = plan.hasHandlers() ? playsWithHandlers() : playsWithBatches(work);
           Optional<Diagnostic> obstacle =
               plan.hasHandlers()
                   ? otherInventory(undo, plan).or(() -> missingVariables(undo.run(), work, plays))
@@ -200,6 +200,15 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
     } catch (BadInputException _) {
       // A task that no longer renders must not keep the handlers from running.
       return run.resolvePlays();
+    }
+  }
+
+  private List<PlayRun> playsWithBatches(List<Restorations.Work> work) {
+    try {
+      return work.size() > 1 ? run.resolvePlays() : List.of();
+    } catch (BadInputException _) {
+      // Without handlers, an undo needs no playbook that works.
+      return List.of();
     }
   }
 }

@@ -325,4 +325,16 @@ class ContainerUndoLabTest {
     output(HOST, "docker volume ls -qf dangling=true | xargs docker volume rm");
     assertThat(plumb("undo", "last").endedWith(6).out()).contains("needs the volume");
   }
+
+  @Test
+  void keepsTheFormerImageThroughAPrune() throws IOException {
+    String tasks =
+        """
+        - {shell: 'printf "FROM %s:%s\\nLABEL built=here" | docker build -t shop-built -', changed_when: false}
+        - docker_container: {name: shop, image: shop-built, restart_policy: always, stop_signal: SIGKILL}
+        - {command: docker image prune -f, changed_when: false}
+        """;
+
+    takesBack(tasks.formatted(IMAGE, "good"), tasks.formatted(IMAGE, "bad"));
+  }
 }

@@ -8,9 +8,11 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.AsksServers;
 import dev.plumb.module.internal.AsksVersions;
+import dev.plumb.module.internal.HasCommandLine;
 import dev.plumb.module.internal.MayWait;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.shell.ShellQuote;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
@@ -56,7 +58,7 @@ public final class CommandModule
           Optional<String> executable,
       CommandOptions options,
       @Canonical.Added Language language)
-      implements MayWait, AsksServers {
+      implements MayWait, AsksServers, HasCommandLine {
 
     Spec {
       if (cmd.isPresent() != argv.isEmpty()) {
@@ -70,6 +72,11 @@ public final class CommandModule
 
     List<String> words() {
       return cmd.map(QuotedWords::split).orElse(argv);
+    }
+
+    @Override
+    public String commandLine() {
+      return ShellQuote.line(words());
     }
 
     @Override

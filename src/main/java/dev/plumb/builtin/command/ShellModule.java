@@ -5,6 +5,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.AsksServers;
 import dev.plumb.module.internal.AsksVersions;
+import dev.plumb.module.internal.HasCommandLine;
 import dev.plumb.module.internal.MayWait;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
@@ -32,13 +33,18 @@ public final class ShellModule
               defaultValue = "/bin/sh")
           Program executable,
       CommandOptions options)
-      implements MayWait, AsksServers {
+      implements MayWait, AsksServers, HasCommandLine {
 
     Spec {
       if (cmd.isBlank()) {
         throw new IllegalArgumentException("must have a line to run");
       }
       CommandOptions.rejectInlineArguments(cmd);
+    }
+
+    @Override
+    public String commandLine() {
+      return cmd;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker;
 
 import dev.plumb.change.Change;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.UsesDocker;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -54,8 +55,13 @@ public record DockerClient(
         Optional<RemotePath> clientKey) {
 
   /** A spec with these arguments. */
-  public interface Owner {
+  public interface Owner extends UsesDocker {
     DockerClient client();
+
+    @Override
+    default Command forDaemon(Command command) {
+      return client().appliedTo(command);
+    }
   }
 
   /** The arguments of the Python client that Ansible uses. */

@@ -15,6 +15,10 @@ import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.restore.Restorer;
+import dev.plumb.restore.Thing;
+import dev.plumb.restore.UndoScope;
+import dev.plumb.restore.Undoable;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -25,7 +29,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Keeps a checkout of a Git repository at a branch, tag or commit. */
-public final class GitModule implements TaskModule<GitSpec, GitState> {
+public final class GitModule
+    implements TaskModule<GitSpec, GitState>, Undoable<GitSpec, GitState>, Restorer {
 
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
@@ -197,7 +202,7 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
             .withTimeout(LIMIT));
   }
 
-  private static String shorten(String commit) {
+  static String shorten(String commit) {
     return commit.substring(0, Math.min(7, commit.length()));
   }
 
@@ -229,5 +234,20 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
         Value.text(found.url()),
         "remote_url_changed",
         Value.bool(old.filter(checkout -> !checkout.url().equals(found.url())).isPresent()));
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(GitSpec spec, GitState before, GitState after) {
+    return Optional.of(CheckoutUndo.scope(spec, before, after));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return CheckoutUndo.restore(left, desired);
+  }
+
+  @Override
+  public String reversal() {
+    return "An undo returns a checkout to its former commit, unless that would overwrite local changes. It leaves a new clone and a bare repository. A prune leaves what it made.";
   }
 }

@@ -35,6 +35,7 @@ sealed interface GitState {
    * @param unpublished whether there are commits that the remote did not have
    * @param wanted empty if the task does not update
    * @param differences what else an update changes, such as the branch
+   * @param branch empty if it is on none, or if that is not known
    */
   record Checkout(
       String commit,
@@ -43,8 +44,21 @@ sealed interface GitState {
       boolean unpublished,
       Optional<Wanted> wanted,
       String gitDirectory,
-      List<Change> differences)
-      implements GitState {}
+      List<Change> differences,
+      String branch)
+      implements GitState {
+
+    Checkout(
+        String commit,
+        String url,
+        boolean modified,
+        boolean unpublished,
+        Optional<Wanted> wanted,
+        String gitDirectory,
+        List<Change> differences) {
+      this(commit, url, modified, unpublished, wanted, gitDirectory, differences, "");
+    }
+  }
 
   /**
    * The wanted version in the remote repository.
@@ -105,7 +119,8 @@ sealed interface GitState {
                 local.containsKey("unpublished"),
                 wanted,
                 local.getOrDefault("directory", ""),
-                differences(spec, local, refs, wanted))
+                differences(spec, local, refs, wanted),
+                local.getOrDefault("on", ""))
             : new Missing(wanted));
   }
 

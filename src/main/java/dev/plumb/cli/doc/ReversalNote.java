@@ -12,7 +12,7 @@ import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.restore.ProbedCall;
-import dev.plumb.restore.Reversible;
+import dev.plumb.restore.Undoable;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.Value;
@@ -27,7 +27,7 @@ final class ReversalNote implements ArgContext {
   private ReversalNote() {}
 
   static <S extends Record> String of(PlumbModule<S, ?> module) {
-    if (DecoratedModule.innermost(module) instanceof Reversible<?, ?> own) {
+    if (DecoratedModule.innermost(module) instanceof Undoable<?, ?> own) {
       return own.reversal();
     }
     if (module instanceof ReadOnlyModule) {

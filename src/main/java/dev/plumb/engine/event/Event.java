@@ -6,6 +6,7 @@ import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -89,6 +90,7 @@ public sealed interface Event {
    * @param notAttempted hosts whose play did not start for the same reason
    * @param undone the failed hosts whose changes were taken back, each with those that remain
    * @param outages the services that an apply has left down, at least until its undo
+   * @param health of those undone hosts that have health checks
    */
   record RunEnded(
       SortedMap<HostName, HostSummary> hosts,
@@ -98,7 +100,8 @@ public sealed interface Event {
       List<HostName> notAttempted,
       SortedMap<HostName, List<String>> undone,
       List<NotUndone> notUndone,
-      List<Outage> outages)
+      List<Outage> outages,
+      Map<HostName, HealthAfterUndo> health)
       implements Event {
 
     public RunEnded {
@@ -113,17 +116,26 @@ public sealed interface Event {
         boolean interrupted,
         List<HostName> stopped,
         List<HostName> notAttempted) {
-      this(hosts, took, interrupted, stopped, notAttempted, new TreeMap<>(), List.of(), List.of());
+      this(
+          hosts,
+          took,
+          interrupted,
+          stopped,
+          notAttempted,
+          new TreeMap<>(),
+          List.of(),
+          List.of(),
+          Map.of());
     }
 
     public RunEnded with(List<Outage> others) {
       return new RunEnded(
-          hosts, duration, interrupted, stopped, notAttempted, undone, notUndone, others);
+          hosts, duration, interrupted, stopped, notAttempted, undone, notUndone, others, health);
     }
 
     public RunEnded withHosts(SortedMap<HostName, HostSummary> others) {
       return new RunEnded(
-          others, duration, interrupted, stopped, notAttempted, undone, notUndone, outages);
+          others, duration, interrupted, stopped, notAttempted, undone, notUndone, outages, health);
     }
 
     /** A run that finished on every host that did not fail. */

@@ -50,6 +50,7 @@ public final class HostRun implements HandlerHost {
   private final HostTests tests = new HostTests();
 
   private Set<Resource> withdrawn = Set.of();
+  private Predicate<ModuleCall<?, ?>> withheld = _ -> false;
   private final StatusCounts counts = new StatusCounts();
   private final Runnable onPendingChange;
   private final Predicate<Task> selected;
@@ -430,5 +431,14 @@ public final class HostRun implements HandlerHost {
         && call.instance().isHandler()
         && call.footprint().resources().stream()
             .anyMatch(use -> withdrawn.contains(use.resource()));
+  }
+
+  /** Selects the handlers that an undo skips, whatever notifies them. */
+  public void withhold(Predicate<ModuleCall<?, ?>> handlers) {
+    withheld = handlers;
+  }
+
+  boolean isWithheld(ModuleCall<?, ?> call) {
+    return call.instance().isHandler() && withheld.test(call);
   }
 }

@@ -141,6 +141,9 @@ public final class TaskRun {
               "Host is the control machine",
               "The task has a local connection, so it would shut down the control machine. Remove \"connection: local\" or \"delegate_to\", or use a command."));
     }
+    if (task.host().isWithheld(call)) {
+      return Outcome.skipped("an undo runs no build or migration");
+    }
     if (task.host().isWithdrawn(call)) {
       return Outcome.skipped("its service was stopped");
     }

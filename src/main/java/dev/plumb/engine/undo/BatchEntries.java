@@ -11,8 +11,10 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.MakesOnlyCopy;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
+import dev.plumb.restore.RepeatedCommand;
 import dev.plumb.restore.RestoreModule;
 import dev.plumb.restore.UndoScope;
 import dev.plumb.value.HostName;
@@ -31,6 +33,11 @@ final class BatchEntries {
   private final DriftTracker applied;
   private final Redaction redaction;
   private final LastingChanges lasting;
+  private final Repetitions repetitions;
+
+  /** Whether earlier batches have given an undo something to restore. */
+  private final boolean hasState;
+
   private final Set<String> paths = new LinkedHashSet<>();
 
   BatchEntries(
@@ -38,7 +45,11 @@ final class BatchEntries {
       HostName host,
       DriftTracker applied,
       Redaction redaction,
-      LastingChanges lasting) {
+      LastingChanges lasting,
+      Repetitions repetitions,
+      boolean hasState) {
+    this.repetitions = repetitions;
+    this.hasState = hasState;
     this.log = log;
     this.host = host;
     this.applied = applied;
@@ -60,14 +71,27 @@ final class BatchEntries {
     ModuleCall<?, ?> call = recorded.call();
     Task task = call.instance().task();
     UndoScope scope = scope(call, found);
-    boolean runsAgain = call.instance().isHandler() && !scope.hasContainers();
+    boolean runsAgain =
+        call.instance().isHandler() && !scope.hasContainers() && !scope.hasCheckout();
     if (call.instance().isHandler() && !runsAgain) {
       log.add(UndoLog.NOT_AGAIN, HandlerMarkers.name(task));
     }
+    if (!handlers.isEmpty()) {
+      cause(call, scope).ifPresent(cause -> repetitions.notified(cause, handlers));
+    }
     boolean isExcused = task.neverChanges() || call.query() != Query.NONE || runsAgain;
+    if (!runsAgain && scope.equals(UndoScope.IMPOSSIBLE) && addRestarts(recorded, steps)) {
+      handlers.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
+      if (!isExcused) {
+        // It may have started a program for the first time.
+        lasting.add(host, call, describe(task));
+      }
+      return true;
+    }
+    boolean isNoted = runsAgain && addHandler(call, scope, handlers, steps);
     addLasting(call, scope, isExcused, handlers);
     if (scope.isEmpty()) {
-      return !scope.complete() && !isExcused;
+      return isNoted || (!scope.complete() && !isExcused);
     }
     handlers.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
     log.add(
@@ -110,12 +134,76 @@ final class BatchEntries {
         .orElse(UndoScope.IMPOSSIBLE);
   }
 
+  private Optional<Repetitions.Cause> cause(ModuleCall<?, ?> call, UndoScope scope) {
+    if (scope.hasCheckout() || repetitions.followsOnlyCheckout(call)) {
+      return Optional.of(Repetitions.Cause.CHECKOUT);
+    }
+    return scope.isEmpty()
+        ? Optional.of(Repetitions.Cause.COMMAND).filter(_ -> call.isChangingCommand())
+        : Optional.of(Repetitions.Cause.OTHER_RESTORED);
+  }
+
+  /** Returns whether a task only restarts programs that may have read what an undo restores. */
+  private boolean addRestarts(DriftTracker.Call recorded, CallSteps steps) {
+    ModuleCall<?, ?> call = recorded.call();
+    if ((!hasState && paths.isEmpty()) || call.delegate().isPresent()) {
+      return false;
+    }
+    List<Command> commands = Repetitions.restarts(call, steps.own());
+    // A later undo would not know what to mask.
+    if (commands.isEmpty()
+        || call.noLog()
+        || applied.hasSecret(recorded)
+        || call.environment().values().stream().anyMatch(redaction::hasSecret)) {
+      return false;
+    }
+    String task = describe(call.instance().task());
+    commands.forEach(each -> log.change(new RepeatedCommand(task, each).transition()));
+    return true;
+  }
+
+  /** Returns whether the log must state that a handler runs again, or that it does not. */
+  private boolean addHandler(
+      ModuleCall<?, ?> call, UndoScope scope, List<String> handlers, CallSteps steps) {
+    Task task = call.instance().task();
+    boolean restarts =
+        scope.things().stream().anyMatch(each -> each.before().kind().equals(UndoScope.REPEATED))
+            || !Repetitions.restarts(call, steps.own()).isEmpty();
+    if (restarts) {
+      // No undo repeats the build that has notified it.
+      List<String> own =
+          hasState && call.delegate().isEmpty()
+              ? repetitions.markers(Repetitions.Cause.COMMAND, call)
+              : List.of();
+      own.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
+      return !own.isEmpty();
+    }
+    repetitions.ran(call);
+    if (!hasState || !repetitions.runsOnce(call)) {
+      return false;
+    }
+    if (repetitions.followsOnlyCheckout(call)) {
+      lasting.add(host, call, describe(task));
+    }
+    // An undo would need the log of a delegate, and recognizes a migration without it.
+    if (call.delegate().isPresent()) {
+      return false;
+    }
+    log.add(UndoLog.NOT_AGAIN, HandlerMarkers.name(task), describe(task));
+    handlers.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
+    return true;
+  }
+
+  private String describe(Task task) {
+    return redaction.apply("\"%s\" (%s)".formatted(task.name(), task.module()));
+  }
+
   /** Notes what an undo of the host does not take back. */
   private void addLasting(
       ModuleCall<?, ?> call, UndoScope scope, boolean isExcused, List<String> handlers) {
     Task task = call.instance().task();
     if (!scope.complete() && !isExcused) {
-      String description = redaction.apply("\"%s\" (%s)".formatted(task.name(), task.module()));
+      String description = describe(task);
       log.add(UndoLog.STAYS, description);
       lasting.add(host, call, description);
       handlers.forEach(marker -> log.add(UndoLog.STILL_DUE, marker));

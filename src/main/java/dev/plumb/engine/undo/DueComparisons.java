@@ -7,6 +7,7 @@ import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.module.internal.StoredFormat;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
@@ -198,20 +199,41 @@ public final class DueComparisons {
 
   /** Loads the packet filter that a host had before the run. Returns whether that differed. */
   public boolean restoreFilter(HostName host) {
+    return run(FILTER, host).isPresent();
+  }
+
+  /** Returns whether the run has switched off the firewall of a host; empty if that is unknown. */
+  public Optional<Boolean> isFirewallOff(HostName host) {
+    return run(ShellScript.of(DueComparisons.class, "firewall-off.sh"), host)
+        .map(text -> text.contains("off"));
+  }
+
+  /** Brings back ufw with its files, or else the mere rules. */
+  public boolean restoreFirewall(HostName host) {
+    return run(ShellScript.of(DueComparisons.class, "restore-ufw.sh"), host).isPresent()
+        || restoreFilter(host);
+  }
+
+  /** Runs a script as each user who has kept something. Returns the output, if one succeeds. */
+  private Optional<String> run(ShellScript script, HostName host) {
+    List<String> outputs = new ArrayList<>();
     try {
-      return own.stream()
-          .filter(kept -> host(kept).equals(host))
-          .anyMatch(
-              kept ->
-                  kept.owner()
-                      .session()
-                      .executeWithoutLock(
-                          Cause.LOGIN_GUARD,
-                          kept.owner().as(),
-                          List.of(new Step.Run(FILTER.command(kept.directory()).uninterrupted())))
-                      .exitedWithZero());
+      for (Kept kept : own) {
+        if (host(kept).equals(host)
+            && kept.owner()
+                    .session()
+                    .executeWithoutLock(
+                        Cause.LOGIN_GUARD,
+                        kept.owner().as(),
+                        List.of(new Step.Run(script.command(kept.directory()).uninterrupted())))
+                instanceof Exec.Exited ended
+            && ended.succeeded()) {
+          outputs.add(ended.out());
+        }
+      }
     } catch (UnreachableException _) {
-      return false;
+      return Optional.empty();
     }
+    return outputs.stream().reduce(String::concat);
   }
 }

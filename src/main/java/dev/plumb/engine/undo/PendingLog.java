@@ -28,6 +28,7 @@ final class PendingLog {
 
   final Map<String, Thing> left = new LinkedHashMap<>();
   final Set<HostName> hosts = ConcurrentHashMap.newKeySet();
+  final FormerImages images = new FormerImages();
   volatile boolean hasState;
 
   PendingLog(DriftTracker.Owner owner) {

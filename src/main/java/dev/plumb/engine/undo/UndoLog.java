@@ -35,6 +35,7 @@ import java.util.function.Function;
  * @param copies the paths that tasks have written from each path of the host
  * @param handlers markers by host
  * @param stillDue the markers of handlers that such changes have notified
+ * @param once describes the handlers that have run and must not run again, by their names
  * @param recordLines what an undo adds to the host's record
  */
 public record UndoLog(
@@ -45,6 +46,7 @@ public record UndoLog(
     Map<String, Set<String>> copies,
     Map<String, Set<String>> handlers,
     Set<String> stillDue,
+    Map<String, String> once,
     String recordLines,
     Set<String> ids,
     Set<Pointer> others) {
@@ -151,6 +153,7 @@ public record UndoLog(
               new TreeMap<>(),
               new HashMap<>(),
               new HashSet<>(),
+              new TreeMap<>(),
               "",
               new HashSet<>(),
               new LinkedHashSet<>());
@@ -187,7 +190,13 @@ public record UndoLog(
                     words.get(3).isEmpty() ? "" : UserName.of(words.get(3)).value()));
         case STAYS -> log.stays.add(first);
         case HANDLER -> log.handlers.computeIfAbsent(first, _ -> new TreeSet<>()).add(words.get(2));
-        case NOT_AGAIN -> notAgain.add(first);
+        case NOT_AGAIN -> {
+          if (words.size() > 2) {
+            log.once.put(first, words.get(2));
+          } else {
+            notAgain.add(first);
+          }
+        }
         case STILL_DUE -> log.stillDue.add(first);
         case RECORD -> recordLines.add(first);
         case WRITTEN -> {
@@ -242,6 +251,7 @@ public record UndoLog(
           log.copies,
           log.handlers,
           log.stillDue,
+          log.once,
           String.join("", recordLines.reversed()),
           log.ids,
           log.others);

@@ -66,9 +66,13 @@ public final class UndoOrder {
                         .filter(call -> !call.makesContainers())
                         .sorted(Comparator.comparing(call -> revives(call, removed))),
                     lastFirst.reversed().stream().filter(RestoreCall::makesContainers))
-                .sorted(Comparator.comparing(call -> call.repeated().isPresent()))
+                .filter(call -> call.repeated().isEmpty())
                 .toList());
-    IntStream.range(0, all.size()).forEach(order::add);
+    IntStream.range(0, order.calls.size()).forEach(order::add);
+    // A restart may need an earlier one, so these keep the order of the run.
+    lastFirst.reversed().stream()
+        .filter(call -> call.repeated().isPresent())
+        .forEach(order.ordered::add);
     Set<Resource> stopped =
         order.calls.stream().flatMap(call -> call.stopped().stream()).collect(Collectors.toSet());
     return order.ordered.stream()

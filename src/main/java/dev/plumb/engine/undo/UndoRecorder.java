@@ -80,6 +80,7 @@ public final class UndoRecorder {
   private final Map<HostName, Set<PendingLog>> byHost = new ConcurrentHashMap<>();
   private final LastingChanges lasting = new LastingChanges();
   private final Map<DriftTracker.Owner, Queue<Step>> lastSteps = new ConcurrentHashMap<>();
+  private final Map<HostName, Repetitions> repetitions = new ConcurrentHashMap<>();
   private final AtomicLong sequence;
   private volatile Optional<Supplier<SavedRun>> run = Optional.empty();
 
@@ -140,6 +141,10 @@ public final class UndoRecorder {
 
   public LastingChanges lasting() {
     return lasting;
+  }
+
+  public Repetitions repetitions(HostName host) {
+    return repetitions.computeIfAbsent(host, _ -> new Repetitions());
   }
 
   /** Adds a step to those that {@link #end} returns. */
@@ -218,17 +223,25 @@ public final class UndoRecorder {
             new DriftTracker.Owner(first.session(), first.call().runAs()), PendingLog::new);
     synchronized (log) {
       Runnable rollback = log.rollback();
-      BatchEntries entries = new BatchEntries(log, host, applied, redaction, lasting);
+      BatchEntries entries =
+          new BatchEntries(
+              log, host, applied, redaction, lasting, repetitions(host), hasState(host));
       String number = Long.toString(sequence.incrementAndGet());
       log.add(UndoLog.BATCH, number);
       boolean matters = entries.add(first, found, handlers, batch.steps());
       for (EarlyChange<?, ?> change : batch.group().changes()) {
         matters |= entries.add(first.session(), change);
       }
+      List<Step> holding =
+          run().undoes().isEmpty() ? log.images.before(batch, first.session()) : List.of();
+      Batch.Frame whole = frame.around(new Batch.Frame(holding, List.of()));
       try {
-        return matters
-            ? send(log, host, first, batch, frame, number, entries.paths(), warn)
-            : applied.send(first, batch, frame, warn);
+        StepResults results =
+            matters || !holding.isEmpty()
+                ? send(log, host, first, batch, whole, number, entries.paths(), warn)
+                : applied.send(first, batch, frame, warn);
+        log.images.sent(holding);
+        return results;
       } catch (HostLockedException | UnreachableException | BadInputException e) {
         // No step has run, and the call may be planned again.
         rollback.run();
@@ -378,7 +391,8 @@ public final class UndoRecorder {
                 how ->
                     steps.put(
                         log.owner,
-                        List.of(
+                        log.images.after(
+                            how,
                             new Step.Run(
                                 END.command(
                                         run().directory(log.owner.session()),

@@ -1,6 +1,7 @@
 package dev.plumb.report.terminal;
 
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.value.HostName;
@@ -31,6 +32,11 @@ final class LastLines {
       lines.add("Not attempted because other hosts failed: " + HostLabel.of(ended.notAttempted()));
     }
     lines.addAll(undone(ended.undone()));
+    int answered = ended.health().values().stream().mapToInt(HealthAfterUndo::answered).sum();
+    if (answered > 0) {
+      int passed = ended.health().values().stream().mapToInt(HealthAfterUndo::passed).sum();
+      lines.add("Health checks after the undo: %d of %d passed.".formatted(passed, answered));
+    }
     List<NotUndone> kept =
         ended.notUndone().stream()
             .filter(each -> each.run().equals(ended.notUndone().getFirst().run()))

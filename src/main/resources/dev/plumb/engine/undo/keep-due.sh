@@ -14,6 +14,9 @@ if [ "$d" = /var/lib/plumb ] && [ "${SSH_CONNECTION-}" ]; then
   for program in nft iptables ip6tables; do
     filter_rules $program >"$log_dir/due.$program" || rm -f "$log_dir/due.$program"
   done
+  if [ -e /etc/ufw/ufw.conf ] && grep -q ^ENABLED=yes /etc/ufw/ufw.conf; then
+    tar -C / --exclude '*.rules.[0-9]*' --exclude applications.d -cf "$log_dir/due.ufw" etc/ufw etc/default/ufw || rm -f "$log_dir/due.ufw"
+  fi
 fi
 ) 2>/dev/null
 exit 0

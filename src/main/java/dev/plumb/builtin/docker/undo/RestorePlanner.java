@@ -131,7 +131,7 @@ final class RestorePlanner {
               container.imageName(),
               tagged.contains(container.id()) ? "keep" : ""));
       container.networksInOrder().stream()
-          .skip(1)
+          .skip(container.networksAtCreation())
           .forEach(network -> connect(container, network, temporary));
       run(REMOVE.command(name));
       run(Command.of("docker", "rename", "--", temporary, name));
@@ -152,11 +152,7 @@ final class RestorePlanner {
     run(
         post(
             "/networks/" + network + "/connect",
-            Value.object(
-                "Container",
-                name,
-                "EndpointConfig",
-                container.endpoints().object(network).json())));
+            Value.object("Container", name, "EndpointConfig", container.endpoint(network))));
   }
 
   private void restoreState(SavedContainer container) {

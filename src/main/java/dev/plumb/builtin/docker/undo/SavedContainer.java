@@ -22,9 +22,16 @@ import java.util.stream.Stream;
  * @param state {@link #RUNNING}, {@link #PAUSED} or {@link #STOPPED}
  * @param request the body of the request that creates it, without its networks
  * @param endpoints its settings in each network
+ * @param macs its MAC address in each network. docker may have chosen them, so no digest has them
  */
 public record SavedContainer(
-    String name, String id, String image, String state, JsonView request, JsonView endpoints) {
+    String name,
+    String id,
+    String image,
+    String state,
+    JsonView request,
+    JsonView endpoints,
+    JsonView macs) {
 
   static final String RUNNING = "running";
   static final String PAUSED = "paused";
@@ -85,7 +92,8 @@ public record SavedContainer(
         shown.text("Image"),
         state.isTrue("Paused") ? PAUSED : state.isTrue("Running") ? RUNNING : STOPPED,
         new JsonView(Value.map(request)),
-        endpoints(shown));
+        endpoints(shown),
+        macs(shown));
   }
 
   static String nameOf(JsonView shown) {
@@ -144,6 +152,33 @@ public record SavedContainer(
     return new JsonView(Value.map(endpoints));
   }
 
+  /** Leaves out those that docker derives from an IP address, which another container may get. */
+  private static JsonView macs(JsonView shown) {
+    JsonView networks = shown.object("NetworkSettings").object("Networks");
+    Map<String, Value> macs = new TreeMap<>();
+    for (String network : networks.json().map().keySet()) {
+      String mac = networks.object(network).text("MacAddress");
+      boolean isDerived =
+          mac.matches("02:42(:\\p{XDigit}{2}){4}")
+              && Stream.of(mac.split(":"))
+                  .skip(2)
+                  .map(part -> Integer.toString(Integer.parseInt(part, 16)))
+                  .collect(Collectors.joining("."))
+                  .equals(networks.object(network).text("IPAddress"));
+      // Both this key and an address for each network came with version 25.
+      boolean isSettable = networks.object(network).json().map().containsKey("DNSNames");
+      if (isSettable && !mac.isEmpty() && !isDerived) {
+        macs.put(network, Value.object("MacAddress", mac));
+      }
+    }
+    return new JsonView(Value.map(macs));
+  }
+
+  /** Returns the settings with which it joins a network. */
+  Value endpoint(String network) {
+    return endpoints.object(network).json().overriddenBy(macs.object(network).json());
+  }
+
   static SavedContainer read(JsonView stored) {
     return new SavedContainer(
         stored.text("name"),
@@ -151,7 +186,8 @@ public record SavedContainer(
         stored.text("image"),
         stored.text("state"),
         stored.object("request"),
-        stored.object("endpoints"));
+        stored.object("endpoints"),
+        stored.object("macs"));
   }
 
   Value stored() {
@@ -167,7 +203,9 @@ public record SavedContainer(
         "request",
         request.json(),
         "endpoints",
-        endpoints.json());
+        endpoints.json(),
+        "macs",
+        macs.json());
   }
 
   String imageName() {
@@ -276,12 +314,17 @@ public record SavedContainer(
     return all;
   }
 
-  /** Returns the body of the request that creates it in its first network. */
+  /** docker forgets the MAC address with which a stopped container joins a network. */
+  int networksAtCreation() {
+    return macs.json().map().isEmpty() ? 1 : networks().size();
+  }
+
+  /** Returns the body of the request that creates it in its first networks. */
   Value creation() {
     Map<String, Value> first = new TreeMap<>();
     networksInOrder().stream()
-        .limit(1)
-        .forEach(each -> first.put(each, endpoints.object(each).json()));
+        .limit(networksAtCreation())
+        .forEach(each -> first.put(each, endpoint(each)));
     return request
         .json()
         .overriddenBy(
