@@ -116,6 +116,7 @@
     # Services
     - import_tasks: examples/service.yml
     - import_tasks: examples/service_facts.yml
+    - import_tasks: examples/web_health.yml
     - import_tasks: examples/template.yml
     - import_tasks: examples/supervisorctl.yml
     - import_tasks: examples/uri.yml

@@ -78,6 +78,16 @@ public final class OutageCheck {
    */
   public Set<HostRun> compare(
       Collection<HostRun> hosts, Predicate<HostName> isLast, boolean isEnd, Play play) {
+    return compare(hosts, isLast, isEnd, play, settle);
+  }
+
+  /** Does the same with another wait than the run's. */
+  public Set<HostRun> compare(
+      Collection<HostRun> hosts,
+      Predicate<HostName> isLast,
+      boolean isEnd,
+      Play play,
+      Settle wait) {
     List<ChangedMachine> due =
         context.services().changedBy(hosts.stream().map(HostRun::name).toList()).stream()
             .filter(this::isDue)
@@ -90,13 +100,16 @@ public final class OutageCheck {
     compare(
         all,
         machine -> young.getOrDefault(machine, isLast.test(machine.name())),
-        machine -> young.containsKey(machine) ? Settle.NONE : settle);
+        machine -> young.containsKey(machine) ? Settle.NONE : wait);
     due.forEach(machine -> young.put(machine, isLast.test(machine.name())));
     Set<HostRun> blamed = new LinkedHashSet<>();
     all.forEach(machine -> blamed.addAll(publishNew(machine, play)));
     due.stream()
         .filter(machine -> hosts(machine.changers()).stream().noneMatch(HostRun::isFailed))
-        .flatMap(machine -> machine.unloadedEdits().stream())
+        .flatMap(
+            machine ->
+                Stream.of(machine.unloadedEdits(), machine.earlyEnds(), machine.replacedMounts()))
+        .flatMap(List::stream)
         .forEach(context.events()::warn);
     return blamed;
   }

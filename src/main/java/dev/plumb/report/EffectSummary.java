@@ -45,8 +45,8 @@ public final class EffectSummary implements EventSink {
 
   /** Returns a predicate for each effect, with its hosts. The certain ones come first. */
   static List<String> of(List<TaskResult> results) {
-    Map<HostEffect, Set<HostName>> certain = hosts(results, Status.CHANGED);
-    Map<HostEffect, Set<HostName>> possible = hosts(results, Status.UNKNOWN);
+    Map<HostEffect, Set<HostName>> certain = hosts(results, Set.of(Status.CHANGED));
+    Map<HostEffect, Set<HostName>> possible = hosts(results, Set.of(Status.UNKNOWN, Status.OK));
     possible.forEach((effect, hosts) -> hosts.removeAll(certain.getOrDefault(effect, Set.of())));
     possible.values().removeIf(Set::isEmpty);
     List<String> lines = new ArrayList<>(lines(certain, true));
@@ -69,10 +69,11 @@ public final class EffectSummary implements EventSink {
     return lines;
   }
 
-  private static Map<HostEffect, Set<HostName>> hosts(List<TaskResult> results, Status status) {
+  private static Map<HostEffect, Set<HostName>> hosts(
+      List<TaskResult> results, Set<Status> statuses) {
     Map<HostEffect, Set<HostName>> hosts = new LinkedHashMap<>();
     for (TaskResult result : results) {
-      if (result.status() == status) {
+      if (statuses.contains(result.status())) {
         for (HostEffect effect : ReviewOrder.effects(result)) {
           hosts.computeIfAbsent(effect, _ -> new TreeSet<>()).add(result.target());
         }

@@ -18,6 +18,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.WebAnswers;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Target;
@@ -46,16 +47,35 @@ final class HealthCheck {
   /** How long a service that was just restarted gets to answer. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
+  /** The same for a site whose application may still load. Its task has no retries to set. */
+  private static final Duration START_PATIENCE = Duration.ofSeconds(60);
+
+  private static final int MAX_PAUSE_SECONDS = 8;
+
   static final HostName LOCALHOST = new HostName("localhost");
 
   /**
-   * The answer to a task or to an item of its loop.
+   * The answer to a task, to an item of its loop, or of a site that it has found.
    *
    * @param key is the same in each run of an unchanged playbook
    */
-  private record Answer(String key, TaskResult result, boolean hasFailed) {
+  private record Answer(
+      String key, TaskResult result, boolean hasFailed, Optional<WebAnswers.Site> site) {
+    String name() {
+      return result.title() + site.map(each -> " (" + each.title() + ")").orElse("");
+    }
+
     String title() {
-      return "health check \"" + result.title() + "\"";
+      return "health check \"" + name() + "\"";
+    }
+
+    /** A site can also be in between, as in maintenance. */
+    boolean hasPassed() {
+      return site.map(WebAnswers.Site::works).orElse(!hasFailed);
+    }
+
+    Duration patience() {
+      return site.filter(WebAnswers.Site::mayBeStarting).isPresent() ? START_PATIENCE : PATIENCE;
     }
   }
 
@@ -71,6 +91,12 @@ final class HealthCheck {
   /** By key: the latest answers that have failed, although they did not pass before either. */
   private final Map<String, Answer> neverPassed = new LinkedHashMap<>();
 
+  /** By the key of a task: the first answers of the sites that it has found. */
+  private final Map<String, WebAnswers> firstSites = new HashMap<>();
+
+  /** By the key of a task: the warning about its sites, as they were when last asked. */
+  private final Map<String, Diagnostic> remarks = new LinkedHashMap<>();
+
   HealthCheck(EngineRun run) {
     this.run = run;
     this.context = run.shared().tasks();
@@ -84,7 +110,7 @@ final class HealthCheck {
     for (Answer answer : ask(Optional.empty())) {
       if (answer.hasFailed()) {
         neverPassed.put(answer.key(), answer);
-      } else {
+      } else if (answer.hasPassed()) {
         addPassed(answer.result().host(), List.of(answer.key()));
       }
     }
@@ -124,12 +150,11 @@ final class HealthCheck {
     if (run.health().isEmpty() || suspects.isEmpty() || context.interruption().isRequested()) {
       return Set.of();
     }
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long began = System.nanoTime();
     List<Answer> answers = askAgain(only);
     for (int pause = 1;
-        answers.stream().anyMatch(this::isRegression)
-            && (pause == 1 || System.nanoTime() < deadline);
-        pause *= 2) {
+        deserveRetry(answers, pause == 1 ? 0 : System.nanoTime() - began);
+        pause = Math.min(2 * pause, MAX_PAUSE_SECONDS)) {
       context.sessions().pause(Duration.ofSeconds(pause));
       // A task may have failed for lack of the facts or results of other hosts.
       answers =
@@ -143,8 +168,8 @@ final class HealthCheck {
       HostName host = answer.result().host();
       neverPassed.remove(answer.key());
       Optional.ofNullable(sinceUndo.get(host))
-          .ifPresent(own -> own.put(answer.key(), !answer.hasFailed()));
-      if (!answer.hasFailed()) {
+          .ifPresent(own -> own.put(answer.key(), answer.hasPassed()));
+      if (answer.hasPassed()) {
         run.outages().recovered(host, answer.title());
       } else if (!isRegression(answer)) {
         neverPassed.put(answer.key(), answer);
@@ -166,6 +191,12 @@ final class HealthCheck {
     return blamed;
   }
 
+  private boolean deserveRetry(List<Answer> answers, long waitedNanos) {
+    return !context.interruption().isRequested()
+        && answers.stream()
+            .anyMatch(each -> isRegression(each) && waitedNanos < each.patience().toNanos());
+  }
+
   /** Asks the undone hosts again, and all whose answers have been reported. */
   void afterUndo(List<HostRun> hosts, Play play) {
     List<HostName> asked =
@@ -182,11 +213,12 @@ final class HealthCheck {
         : Optional.of(new HealthAfterUndo(Collections.frequency(answers, true), answers.size()));
   }
 
-  /** Names the tasks that protect nothing, each on one of its hosts. */
+  /** Names the tasks that protect nothing, each on one of its hosts, and the doubtful sites. */
   void warnOfNeverPassed() {
+    remarks.values().forEach(context.events()::warn);
     Set<Place> named = new HashSet<>();
     neverPassed.values().stream()
-        .filter(answer -> named.add(answer.result().place()))
+        .filter(answer -> answer.site().isEmpty() && named.add(answer.result().place()))
         .forEach(
             answer ->
                 context
@@ -203,12 +235,13 @@ final class HealthCheck {
         result.place().withoutText(),
         "\"%s\" on %s %s.%s"
             .formatted(
-                result.title(),
+                answer.name(),
                 result.host(),
                 predicate,
                 result
                     .problem()
                     .map(why -> "\n" + why.summary() + ": " + why.detail())
+                    .or(() -> answer.site().map(site -> "\n" + site.describe() + "."))
                     .orElse("")));
   }
 
@@ -247,11 +280,7 @@ final class HealthCheck {
     for (TaskResult result : stage.results()) {
       String task =
           String.join("\n", result.host().value(), result.place().toString(), result.title());
-      String key =
-          Bytes.utf8(task + repetitions.merge(task, 1, Integer::sum))
-              .sha256()
-              .hex()
-              .substring(0, 12);
+      String key = key(task + repetitions.merge(task, 1, Integer::sum));
       if (result.status() == Status.UNREACHABLE) {
         warnOfGap(result);
       } else if (result.status() != Status.SKIPPED) {
@@ -259,9 +288,43 @@ final class HealthCheck {
         boolean counts =
             !result.ignored() || rules.passedOver.contains(List.of(result.host(), result.place()));
         if (counts) {
-          answers.add(new Answer(key, result, result.problem().isPresent()));
+          answers.add(new Answer(key, result, result.problem().isPresent(), Optional.empty()));
+          Optional.ofNullable(rules.sites.get(Rules.identity(result)))
+              .ifPresent(found -> answers.addAll(ofSites(key, result, found)));
         }
       }
+    }
+    return answers;
+  }
+
+  private static String key(String text) {
+    return Bytes.utf8(text).sha256().hex().substring(0, 12);
+  }
+
+  private List<Answer> ofSites(String task, TaskResult result, WebAnswers now) {
+    WebAnswers first = firstSites.computeIfAbsent(task, _ -> now);
+    List<Answer> answers = new ArrayList<>();
+    List<String> lines = new ArrayList<>();
+    for (WebAnswers.Site site : now.since(first)) {
+      // A site's name can come from a secret.
+      WebAnswers.Site shown =
+          new WebAnswers.Site(
+              site.port(), context.events().masked(site.name()), site.program(), site.answer());
+      Answer answer =
+          new Answer(key(task + site.title()), result, site.isBroken(), Optional.of(shown));
+      answers.add(answer);
+      if (!isRegression(answer)) {
+        first
+            .remarkOn(site)
+            .ifPresent(text -> lines.add(result.host() + ", " + shown.title() + ": " + text));
+      }
+    }
+    remarks.remove(task);
+    if (!lines.isEmpty()) {
+      remarks.put(
+          task,
+          Diagnostic.warning(
+              "Site may not work", result.place().withoutText(), String.join("\n", lines)));
     }
     return answers;
   }
@@ -305,6 +368,18 @@ final class HealthCheck {
   /** Lets each task answer although an earlier one has failed, and no module change a host. */
   private static final class Rules implements Confinement, PlanGuard {
     final Set<List<Object>> passedOver = ConcurrentHashMap.newKeySet();
+    final Map<List<Object>, WebAnswers> sites = new ConcurrentHashMap<>();
+
+    static List<Object> identity(TaskResult result) {
+      return List.of(result.host(), result.place().toString(), result.title());
+    }
+
+    @Override
+    public void found(TaskResult result, Object state) {
+      if (state instanceof WebAnswers answers) {
+        sites.put(identity(result), answers);
+      }
+    }
 
     @Override
     public Optional<Diagnostic> rejection(HostName host, ModuleCall<?, ?> call) {

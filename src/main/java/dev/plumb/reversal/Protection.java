@@ -13,9 +13,12 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.DueComparisons;
 import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.module.outage.Settle;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.value.HostName;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,12 @@ final class Protection {
   private final InterruptedRuns earlier;
   private final FailureUndo failures;
   private final FirewallCheck firewalls;
+
+  /** The number of each host's changes at the end of its last batch. */
+  private final Map<HostName, Integer> changes = new HashMap<>();
+
+  /** Whether a batch of the current play has changed something. */
+  private boolean hasHadCanary;
 
   Protection(EngineRun run) {
     this.run = run;
@@ -78,6 +87,8 @@ final class Protection {
    */
   boolean afterBatch(List<PlayRun> done, List<PlayRun> later) {
     PlayRun batch = done.getLast();
+    boolean isCanary =
+        options.safe() && options.settle().endsWithEvidence() && takeCanary(batch, later);
     boolean isRolling = batch.target().batches().size() > 1;
     List<HostRun> hosts =
         batch.hosts().stream()
@@ -106,8 +117,23 @@ final class Protection {
             finished,
             machine -> (isRolling && otherPlays.isEmpty()) || failed.contains(machine),
             false,
+            isCanary,
             done,
             batch.target().play()));
+  }
+
+  /** Returns whether a batch is the first of its play to change something, and not the last. */
+  private boolean takeCanary(PlayRun batch, List<PlayRun> later) {
+    boolean hasChanged = false;
+    for (HostRun host : batch.hosts()) {
+      int count = host.summary().changed();
+      hasChanged |= count > changes.getOrDefault(host.name(), 0);
+      changes.put(host.name(), count);
+    }
+    boolean continues = !later.isEmpty() && later.getFirst().target().equals(batch.target());
+    boolean isCanary = continues && hasChanged && !hasHadCanary;
+    hasHadCanary = continues && (hasHadCanary || hasChanged);
+    return isCanary;
   }
 
   /** Judges all that is left after the tasks of the playbooks. */
@@ -146,7 +172,7 @@ final class Protection {
   }
 
   private void end(List<HostRun> hosts, List<PlayRun> plays, Play last) {
-    boolean _ = judge(new Turn(hosts, hosts, _ -> true, true, plays, last));
+    boolean _ = judge(new Turn(hosts, hosts, _ -> true, true, false, plays, last));
     if (context.interruption().isRequested()) {
       failures.noteInterruption(hosts);
     } else {
@@ -173,11 +199,13 @@ final class Protection {
       List<HostRun> finished,
       Predicate<HostName> isLast,
       boolean isEnd,
+      boolean isCanary,
       List<PlayRun> plays,
       Play play) {}
 
   /** Returns whether a host has failed in a way that must stop a rolling play. */
   private boolean judge(Turn turn) {
+    long began = System.nanoTime();
     Set<HostRun> byTask =
         turn.hosts().stream().filter(HostRun::isFailed).collect(Collectors.toSet());
     firewalls.compare(
@@ -187,11 +215,15 @@ final class Protection {
     logIn(
         turn.finished().stream().filter(host -> !host.isFailed() || !options.isGuarded()).toList(),
         turn);
-    suspects.addAll(outages.compare(turn.hosts(), turn.isLast(), turn.isEnd(), turn.play()));
+    Settle wait = turn.isCanary() ? Settle.CANARY : options.settle();
+    suspects.addAll(outages.compare(turn.hosts(), turn.isLast(), turn.isEnd(), turn.play(), wait));
     // What fails on one host may follow from an outage on another, so that is undone first.
     undo(failures.harmful(suspects), turn);
     suspects.addAll(outages.awaitYoung(turn.play()));
     undo(failures.harmful(suspects), turn);
+    if (turn.isCanary() && suspects.stream().noneMatch(HostRun::isFailed)) {
+      awaitHealth(turn.finished(), wait.time().minusNanos(System.nanoTime() - began));
+    }
     suspects.addAll(askHealth(turn));
     List<HostRun> failed = suspects.stream().filter(HostRun::isFailed).toList();
     FailureUndo.Selection selected = failures.select(failed, byTask);
@@ -301,6 +333,16 @@ final class Protection {
                     List.of(host),
                     turn.play()));
     return lost.keySet();
+  }
+
+  /** The comparison has not waited for a release that runs under another process manager. */
+  private void awaitHealth(List<HostRun> canaries, Duration rest) {
+    if (rest.isPositive()
+        && canaries.stream().anyMatch(host -> !health.passed(host.name()).isEmpty())) {
+      canaries.forEach(
+          host -> context.events().publishBusy(host.name(), "waiting before its health checks"));
+      context.sessions().pause(rest);
+    }
   }
 
   private Set<HostRun> askHealth(Turn turn) {

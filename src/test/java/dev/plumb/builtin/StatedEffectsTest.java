@@ -27,7 +27,7 @@ class StatedEffectsTest {
       """
       add_host assert debug fail fetch find getent group_by include_role include_tasks include_vars
       meta mount_facts openssl_privatekey_info package_facts pause ping preflight service_facts
-      set_fact set_stats setup slurp stat validate_argument_spec wait_for wait_for_connection
+      set_fact set_stats setup slurp stat validate_argument_spec wait_for wait_for_connection web_health
       x509_certificate_info
       """;
 

@@ -54,6 +54,29 @@ class HealthTest {
   }
 
   @Test
+  @Tag("long")
+  void asksTheFirstChangedBatchAtTheEndOfItsTime() {
+    health(ANSWERS);
+    String site =
+        project.write(
+            "site.yml",
+            located(
+                """
+                - hosts: all
+                  serial: 1
+                  gather_facts: false
+                  tasks:
+                    - shell: setsid -f sh -c 'sleep 7; echo bad >@settings' >/dev/null 2>&1
+                      when: inventory_hostname != "a"
+                """));
+
+    project.plumb("apply", site, "-c", "local", "-i", "a,b,c", "--safe", "--settle", "auto");
+
+    assertThat(project.output())
+        .contains("on b passed before the run", "Not attempted because other hosts failed: c");
+  }
+
+  @Test
   void onlyWarnsWithoutSafe() {
     health(ANSWERS);
 

@@ -45,6 +45,8 @@ abstract class TeamFixture {
     at.write("plumb.yml", "keep_undo: 2\ninventory: " + at.path("hosts") + "\n");
     at.write("hosts", "[web]\none\n");
     sh("mkdir ~; git init -qb main; git remote add origin git@git.invalid:" + top);
+    // A safe apply can ask the remote.
+    sh("git config protocol.ssh.allow never");
   }
 
   String onHost(String text) {
@@ -68,7 +70,7 @@ abstract class TeamFixture {
 
   Project cloned(String options) {
     sh(
-        "git clone -q %s file://$PWD ../bob; git -C ../bob remote set-url origin git@git.invalid:%s"
+        "git clone -q -c protocol.ssh.allow=never %s file://$PWD ../bob; git -C ../bob remote set-url origin git@git.invalid:%s"
             .formatted(options, top));
     return new Project(top.resolve("bob"));
   }

@@ -24,7 +24,7 @@ class InterruptionCasesTest {
           "They only read a host, or wait for it.",
           """
           fetch find getent mount_facts openssl_privatekey_info package_facts ping preflight
-          service_facts setup slurp stat wait_for wait_for_connection x509_certificate_info
+          service_facts setup slurp stat wait_for wait_for_connection web_health x509_certificate_info
           """,
           "Their single step is the user's own program.",
           "command make shell",

@@ -32,7 +32,7 @@ class SavedPlanCasesTest {
       """
       add_host assert debug fail fetch find group_by include_role include_tasks include_vars meta
       mount_facts openssl_privatekey_info pause ping preflight set_fact set_stats slurp
-      validate_argument_spec wait_for wait_for_connection x509_certificate_info
+      validate_argument_spec wait_for wait_for_connection web_health x509_certificate_info
       """;
 
   @Test

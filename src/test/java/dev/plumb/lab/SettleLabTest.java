@@ -125,14 +125,15 @@ class SettleLabTest {
         .contains("shop.service on node2 ran before the run, and has failed");
   }
 
-  /** The server of the first host dies during the batch of the second one. */
+  /** After the canary, the server of one host dies during the batch of the next one. */
   private String roll(String further) throws IOException {
+    serve("node0");
     serve("node1");
     Path play =
         Files.writeString(
             folder.resolve("rolling.yml"),
             """
-            - hosts: node1:node2
+            - hosts: node0:node1:node2
               serial: 1
               gather_facts: false
               tasks:
@@ -148,7 +149,7 @@ class SettleLabTest {
   }
 
   @Test
-  @NewHosts({"node1", "node2"})
+  @NewHosts({"node0", "node1", "node2"})
   @Tag("gate")
   void looksAtAnEarlierBatchAgainBeforeTheNextPlay() throws IOException {
     assertThat(roll("- {name: afterwards, hosts: node2, tasks: [{command: id}]}"))
@@ -158,7 +159,7 @@ class SettleLabTest {
   }
 
   @Test
-  @NewHosts({"node1", "node2"})
+  @NewHosts({"node0", "node1", "node2"})
   void givesTheOtherHostsTheWholeTimeAfterAnOutage() throws IOException {
     String laterDeath =
         """

@@ -319,7 +319,7 @@ public final class DriftTracker {
         .ifPresent(
             by -> {
               if (refusesNewerWork
-                  && checkout().age(by.commit()) instanceof ProjectCheckout.Age.Newer) {
+                  && checkout().ageByRemote(by.commit()) instanceof ProjectCheckout.Age.Newer) {
                 if (!run.isCheck()) {
                   throw new BadInputException(behind(by));
                 }

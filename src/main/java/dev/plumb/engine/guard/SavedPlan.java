@@ -29,6 +29,12 @@ public record SavedPlan(PlanGuard plan) implements Guard {
       return Optional.empty();
     }
     Turn turn = proposal.turn();
+    Optional<Outcome> moved =
+        plan.otherRelease(turn.host().name(), turn.call(), proposal.changes())
+            .map(Outcome::refused);
+    if (moved.isPresent()) {
+      return moved;
+    }
     Optional<Outcome> refusal =
         plan.rejection(turn.host().name(), turn.call()).map(Outcome::refused);
     if (refusal.isEmpty()

@@ -48,6 +48,20 @@ public interface PlanGuard {
     return Optional.empty();
   }
 
+  /** Returns why a call must not make these changes, whatever its arguments are. */
+  default Optional<Diagnostic> otherRelease(
+      HostName host, ModuleCall<?, ?> call, List<Change> changes) {
+    return Optional.empty();
+  }
+
+  /** Called for each result of a call that has probed its host, with the module's state. */
+  default void found(TaskResult result, Object state) {}
+
+  /** Returns whether a task in sync states what it would remove after an earlier command. */
+  default boolean listsPossibleRemovals() {
+    return false;
+  }
+
   /**
    * Called for each result.
    *

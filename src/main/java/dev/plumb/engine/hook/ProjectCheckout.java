@@ -63,6 +63,9 @@ public interface ProjectCheckout {
 
   Age age(String revision);
 
+  /** As {@link #age}, but asks the remote if the clone cannot tell. */
+  Age ageByRemote(String revision);
+
   /** Returns whether a revision is a clean commit in the history of the checkout. */
   boolean contains(String revision);
 

@@ -74,6 +74,9 @@ public final class ChangedMachine {
   /** The services that ran with an earlier version of their unit at the last comparison. */
   private List<String> outdated = List.of();
 
+  /** The new services that had ended without an error at the last comparison. */
+  private final List<ServiceStatus> ended = new ArrayList<>();
+
   /** The titles of the services that ran at the last comparison. */
   private final Set<String> running = new HashSet<>();
 
@@ -219,6 +222,49 @@ public final class ChangedMachine {
         .toList();
   }
 
+  /** Returns a warning for each new service that has ended, which is right for a one-time job. */
+  public synchronized List<Diagnostic> earlyEnds() {
+    return ended.stream()
+        .flatMap(
+            service ->
+                effects.stream()
+                    .filter(
+                        each ->
+                            !each.isHidden()
+                                && each.orders().stream()
+                                    .anyMatch(order -> order.starts() && order.names(service)))
+                    .limit(1)
+                    .map(each -> earlyEnd(service, each.place())))
+        .toList();
+  }
+
+  /** Returns a warning for each container whose mounted file the run has replaced. */
+  public synchronized List<Diagnostic> replacedMounts() {
+    return before().stream()
+        .flatMap(list -> list.services().values().stream())
+        .filter(
+            each ->
+                each.kind() == Kind.CONTAINER
+                    && !each.isOutdated()
+                    && outdated.contains(each.title()))
+        .map(
+            each ->
+                Diagnostic.warning(
+                    "Changed file not in effect",
+                    Place.NONE,
+                    "The %s on %s mounts a path that was replaced or removed during the run, and does not see the new content, even after a reload. Restart the container, or mount the parent directory."
+                        .formatted(each.title(), name)))
+        .toList();
+  }
+
+  private Diagnostic earlyEnd(ServiceStatus service, Place task) {
+    return Diagnostic.warning(
+        "Started service has ended",
+        task.withoutText(),
+        "%s on %s has ended without an error after this task started it. If its program goes into the background, the unit needs Type=forking. A one-time job should have Type=oneshot."
+            .formatted(service.title(), name));
+  }
+
   private Diagnostic unloaded(String unit, Place task) {
     return Diagnostic.warning(
         "Changed unit not in effect",
@@ -271,6 +317,7 @@ public final class ChangedMachine {
     compared = isLast ? seen : compared;
     running.clear();
     started.clear();
+    ended.clear();
     try {
       List<Result> all = new ArrayList<>(List.of(compare(first, as, isLast, waits)));
       ofUsers.forEach((user, list) -> all.add(compare(list, user, isLast, waits)));
@@ -335,6 +382,11 @@ public final class ChangedMachine {
                     started.add(service.title());
                   }
                 });
+        for (Verdict verdict : verdicts) {
+          if (isLast && !isUndone && verdict instanceof Verdict.Ended(ServiceStatus service)) {
+            ended.add(service);
+          }
+        }
         if (!first.isOfUsers()) {
           before = first.describedBy(now);
           outdated =

@@ -179,6 +179,7 @@ public final class EventPublisher {
     private Optional<String> writtenSubject = Optional.empty();
     private List<Change> possibleChanges = List.of();
     private Optional<?> found = Optional.empty();
+    private boolean followsCommand;
 
     /** What the diffs of the current item show, by {@link #key}. */
     private final Map<List<String>, List<ShownFile>> shownFiles = new HashMap<>();
@@ -232,6 +233,10 @@ public final class EventPublisher {
       found = Optional.of(state);
     }
 
+    void followsCommand() {
+      followsCommand = true;
+    }
+
     void mayMake(List<Change> changes) {
       possibleChanges = changes;
     }
@@ -268,6 +273,8 @@ public final class EventPublisher {
     }
 
     private void publishEnd(TaskResult result, boolean isItem, Outcome outcome) {
+      found.ifPresent(state -> guard.found(result, state));
+      followsCommand = false;
       guard.ended(instance, result, outcome.changes(), declaration);
       declaration = Optional.of(List.of());
       possibleCall = Optional.empty();
@@ -349,6 +356,9 @@ public final class EventPublisher {
     }
 
     private Optional<List<HostEffect>> effects(Outcome outcome, boolean hidden) {
+      if (followsCommand && outcome.status() == Status.OK) {
+        return endingCall.map(call -> removals(call, hidden)).filter(all -> !all.isEmpty());
+      }
       boolean isUnknown = outcome.status() == Status.UNKNOWN;
       // The changes of a preview lack their former values.
       List<Change> changes = isUnknown ? possibleChanges : outcome.changes();
@@ -370,6 +380,15 @@ public final class EventPublisher {
                                   .map(each -> shown(each, hidden || call.noLog()))
                                   .distinct()
                                   .toList()));
+    }
+
+    private List<HostEffect> removals(ModuleCall<?, ?> call, boolean hidden) {
+      return StatesEffects.of(call.spec(), call::footprint, List.of(), found).stream()
+          .flatMap(List::stream)
+          .filter(each -> each.kind() == HostEffect.Kind.REMOVE)
+          .map(each -> shown(each, hidden || call.noLog()))
+          .distinct()
+          .toList();
     }
 
     private HostEffect shown(HostEffect effect, boolean hidden) {

@@ -513,6 +513,11 @@ final class ModuleCheck<S extends Record, T> {
    */
   private Outcome inSync(T state, Impact impact, boolean onPendingContent) {
     Outcome outcome = onHost.inSync(state, List.of());
+    if (task.context().plan().listsPossibleRemovals()
+        && pending.hasCommand()
+        && !call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
+      task.outcomes().followsCommand();
+    }
     if (call.instance().task().register().isEmpty()
         || !task.context().mode().check()
         || outcome.status() != Status.OK

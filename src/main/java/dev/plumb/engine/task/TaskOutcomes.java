@@ -302,6 +302,11 @@ public final class TaskOutcomes {
     events.probed(state);
   }
 
+  /** Notes that the current item is in sync, but an earlier command may change that. */
+  void followsCommand() {
+    events.followsCommand();
+  }
+
   /** Notes the changes that the current item probably makes, although its result is unknown. */
   void mayMake(List<Change> changes) {
     events.mayMake(changes);

@@ -78,6 +78,7 @@ final class ListedContainers {
     if (number(words[4]) > 0 && output.note(words[0], "ended").equals(Optional.of("0"))) {
       traits.add(Trait.CYCLING);
     }
+    output.note(words[0], "replaced").ifPresent(_ -> traits.add(Trait.OUTDATED));
     Optional<String> reload = output.note(words[0], "reload");
     reload.ifPresent(_ -> traits.add(Trait.RELOADS_LATER));
     // "docker compose run" names its containers so.

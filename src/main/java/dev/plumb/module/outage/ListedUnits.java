@@ -96,6 +96,7 @@ final class ListedUnits {
     if (output.note(name, "ended").isPresent()) {
       traits.add(Trait.CYCLING);
     }
+    output.note(name, "failed").ifPresent(_ -> traits.add(Trait.HAS_FAILED));
     output.note(name, "cycled").ifPresent(_ -> traits.add(Trait.CYCLED));
     output.note(name, "unread").ifPresent(_ -> traits.add(Trait.OUTDATED));
     Optional<String> reload = output.note(name, "reload");

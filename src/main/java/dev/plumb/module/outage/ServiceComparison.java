@@ -52,6 +52,9 @@ public record ServiceComparison(
     /** A later list will show. */
     record Open(ServiceStatus service) implements Verdict {}
 
+    /** A task has started it anew, and it has ended without an error, as a job does. */
+    record Ended(ServiceStatus service) implements Verdict {}
+
     /** The time is up, and it neither works nor has failed. */
     record Unsettled(ServiceStatus service, String how) implements Verdict {}
 
@@ -203,9 +206,29 @@ public record ServiceComparison(
               : service.is(Trait.ENABLED) || service.is(Trait.COMPOSED));
     }
 
+    /** dockerd keeps only 256 events. After a crash, the restart policy would have acted. */
+    private boolean hasForgottenStop() {
+      return service.kind() == Kind.CONTAINER
+          && (service.state() == State.FAILED || service.state() == State.STOPPED)
+          && !service.endedCleanly()
+          && service.is(Trait.ENABLED)
+          && ranBefore
+          && orders.isEmpty()
+          && service.started() == former.started()
+          && service.restarts() == former.restarts()
+          && !lists.isRebooted()
+          && lists.before.dockerd().equals(lists.now.dockerd())
+          && lastEvent().isEmpty();
+    }
+
     Verdict verdict() {
       if (!isOfRun()) {
         return FINE;
+      }
+      if (hasForgottenStop()) {
+        return new Verdict.Unsettled(
+            service,
+            "has ended" + ending() + ", and docker no longer has the event that shows why");
       }
       if (lists.isUndone
           && ranBefore
@@ -245,6 +268,11 @@ public record ServiceComparison(
       boolean wasRestarted =
           service.restarts() > 0
               && (service.restarts() != former.restarts() || service.started() != former.started());
+      // systemd does not count a start by a socket, a timer or a watchdog.
+      wasRestarted |=
+          service.is(Trait.HAS_FAILED)
+              && !lists.isUndone
+              && (ranBefore || service.is(Trait.ON_DEMAND));
       if (!wasRestarted || isWorker() || lists.now.time() - service.started() >= STABLE_SECONDS) {
         Verdict reloaded = reloaded();
         return reloaded.equals(FINE) ? service.health().map(this::checked).orElse(FINE) : reloaded;
@@ -314,6 +342,9 @@ public record ServiceComparison(
     }
 
     private Verdict restarting() {
+      if (service.restarts() == 0 && service.state() == State.RUNNING) {
+        return down("keeps failing, and is started again each time");
+      }
       return down(
           service.restarts() == 0
               ? "waits for a restart" + ending()
@@ -346,8 +377,13 @@ public record ServiceComparison(
           && lists.hasLostNeed(service, new HashSet<>())) {
         return down("was stopped with a unit that it requires");
       }
-      if (!ranBefore || service.is(Trait.ON_DEMAND) || isJob()) {
+      if (service.is(Trait.ON_DEMAND) || isJob()) {
         return FINE;
+      }
+      if (!ranBefore) {
+        return service.kind() == Kind.UNIT && isToRun() && endedSoon() && !lists.isRebooted()
+            ? new Verdict.Ended(service)
+            : FINE;
       }
       if (lists.isRebooted()) {
         return service.is(Trait.ENABLED) && service.is(Trait.UNTRIED)

@@ -72,7 +72,9 @@ public record ServiceStatus(
     CYCLING,
     /** The same was true before the run. */
     CYCLED,
-    /** systemd has not read the present version of its files. */
+    /** It has failed during the run, and nobody has stopped or restarted it since. */
+    HAS_FAILED,
+    /** systemd has not read the present version of its files, or it mounts a replaced file. */
     OUTDATED,
     /** Its daemon is known to show a rejected reload only a moment later. */
     RELOADS_LATER,
@@ -186,7 +188,7 @@ public record ServiceStatus(
         && !is(Trait.TIMED);
   }
 
-  /** Returns whether it runs with an earlier version of its unit. */
+  /** Returns whether it runs with an earlier version of its unit, or of a mounted file. */
   public boolean isOutdated() {
     return state == State.RUNNING && is(Trait.OUTDATED);
   }

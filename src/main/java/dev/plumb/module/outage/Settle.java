@@ -12,6 +12,9 @@ public record Settle(Duration time, boolean endsWithEvidence) {
   public static final Settle AUTO = new Settle(FIXED.time, true);
   public static final Settle NONE = new Settle(Duration.ZERO, false);
 
+  /** Replaces {@link #AUTO} for the first batch of a safe apply, if another one follows. */
+  public static final Settle CANARY = new Settle(Duration.ofSeconds(10), false);
+
   /** Returns the same time, whatever a service shows. */
   public Settle whole() {
     return new Settle(time, false);

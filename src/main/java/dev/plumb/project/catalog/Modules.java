@@ -99,6 +99,7 @@ import dev.plumb.builtin.net.RebootModule;
 import dev.plumb.builtin.net.UriModule;
 import dev.plumb.builtin.net.WaitForConnectionModule;
 import dev.plumb.builtin.net.WaitForModule;
+import dev.plumb.builtin.net.WebHealthModule;
 import dev.plumb.builtin.pkg.AptKeyModule;
 import dev.plumb.builtin.pkg.AptModule;
 import dev.plumb.builtin.pkg.AptRepositoryModule;
@@ -289,6 +290,7 @@ public final class Modules {
         new WaitForModule(),
         new WaitForConnectionModule(),
         new WeaveModule(),
+        new WebHealthModule(),
         new LabelledModule<>(new X509CertificateModule()),
         new X509CertificateInfoModule(),
         new LabelledModule<>(new XmlModule()),

@@ -330,6 +330,14 @@ public final class GitCheckout implements ProjectCheckout {
   }
 
   @Override
+  public Age ageByRemote(String revision) {
+    if (age(commit(revision)) instanceof Age.Unknown && history instanceof GitHistory own) {
+      own.fetchOnce();
+    }
+    return age(revision);
+  }
+
+  @Override
   public boolean contains(String commit) {
     return history.contains(commit);
   }

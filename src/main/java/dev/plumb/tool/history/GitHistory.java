@@ -22,7 +22,9 @@ final class GitHistory implements CommitHistory {
   private final Path directory;
   private final boolean isRepository;
   private final Map<String, String> variables;
-  private final Map<List<String>, Optional<String>> answers = new ConcurrentHashMap<>();
+  private volatile Map<List<String>, Optional<String>> answers = new ConcurrentHashMap<>();
+  private volatile List<String> published = PUBLISHED;
+  private boolean hasFetched;
 
   GitHistory(Path directory, boolean isRepository, Map<String, String> variables) {
     this.directory = directory;
@@ -44,7 +46,16 @@ final class GitHistory implements CommitHistory {
     return isRepository ? answers.computeIfAbsent(List.of(arguments), this::run) : Optional.empty();
   }
 
-  private Optional<String> run(List<String> arguments) {
+  /** Lets later answers cover what the remote has now. */
+  synchronized void fetchOnce() {
+    if (!hasFetched && head().isPresent()) {
+      hasFetched = true;
+      published = Stream.concat(PUBLISHED.stream(), new GitRemote(this).fetch().stream()).toList();
+      answers = new ConcurrentHashMap<>();
+    }
+  }
+
+  ProcessBuilder command(List<String> arguments) {
     ProcessBuilder git =
         new ProcessBuilder("git", "-C", directory.toString())
             .redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -53,8 +64,12 @@ final class GitHistory implements CommitHistory {
     // A partial clone would ask its remote for a missing commit.
     git.environment().put("GIT_NO_LAZY_FETCH", "1");
     git.environment().put("GIT_OPTIONAL_LOCKS", "0");
+    return git;
+  }
+
+  private Optional<String> run(List<String> arguments) {
     try {
-      Process process = git.start();
+      Process process = command(arguments).start();
       process.getOutputStream().close();
       String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       return process.waitFor() == 0 ? Optional.of(out.strip()) : Optional.empty();
@@ -118,7 +133,7 @@ final class GitHistory implements CommitHistory {
   @Override
   public boolean isNewer(String commit) {
     return isAncestor("HEAD", commit)
-        || (isComplete() && PUBLISHED.stream().anyMatch(tip -> isAncestor(commit, tip)));
+        || (isComplete() && published.stream().anyMatch(tip -> isAncestor(commit, tip)));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.plumb.tool.savedplan;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.TaskResult;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.RefusedException;
 import dev.plumb.project.inventory.LiveInventory;
@@ -28,6 +29,29 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
   boolean isEqual(PlanRecorder check) {
     return check.digests().equals(plan.digests())
         && check.declarations().equals(plan.declarations());
+  }
+
+  /** Refuses the plan if the same arguments now lead to another commit or version. */
+  void requireSameReleases(PlanRecorder now) {
+    List<TaskResult> previews = new ArrayList<>();
+    now.results()
+        .forEach(
+            (name, result) -> {
+              if (ShownReleases.previews(result.reported())
+                  && Objects.equals(
+                      plan.declarations().get(name), result.declaration().orElse(null))) {
+                previews.add(result.reported());
+              }
+            });
+    if (previews.isEmpty()) {
+      return;
+    }
+    ShownReleases shown = new ShownReleases();
+    shown.add(plan);
+    List<String> others = previews.stream().flatMap(shown::others).toList();
+    if (!others.isEmpty()) {
+      throw PlanRefusals.outdated(others, List.of());
+    }
   }
 
   /** Returns the check, which is equal to the plan. */

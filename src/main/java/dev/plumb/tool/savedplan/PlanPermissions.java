@@ -83,6 +83,27 @@ final class PlanPermissions implements PlanGuard, InputObserver {
                 .formatted(host, advice(host, call))));
   }
 
+  /** A playbook can push to the branch itself, which only the widest permission covers. */
+  @Override
+  public Optional<Diagnostic> otherRelease(
+      HostName host, ModuleCall<?, ?> call, List<Change> changes) {
+    PlannedCalls calls = calls(host, call);
+    if (calls == null || calls.commits.isEmpty() || permission == Permission.UNKNOWN) {
+      return Optional.empty();
+    }
+    Set<String> shown = calls.commits.getOrDefault(check.digest(call.declaration()), Set.of());
+    return changes.stream()
+        .filter(each -> each.property().equals(ShownReleases.COMMIT))
+        .filter(each -> !shown.isEmpty() && !shown.contains(each.after()))
+        .findFirst()
+        .map(
+            each ->
+                Diagnostic.error(
+                    "Plan outdated",
+                    "The task would now check out %s on %s, but the plan shows another commit. Make a new plan. If the playbook itself moves the branch, apply it with:\n    --allow-unknown"
+                        .formatted(each.after(), host)));
+  }
+
   private boolean isPlanned(HostName host, ModuleCall<?, ?> call) {
     PlannedCalls calls = calls(host, call);
     if (calls == null) {

@@ -109,6 +109,11 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     return showsCredentials;
   }
 
+  @Override
+  public boolean listsPossibleRemovals() {
+    return true;
+  }
+
   /** Returns the hooks that record a check. */
   RunHooks recording() {
     return RunHooks.NONE.withGuard(this).withInputs(this).keeping(values);
@@ -234,6 +239,11 @@ final class PlanRecorder implements PlanGuard, InputObserver {
       return;
     }
     declared.ifPresentOrElse(calls.planned::add, () -> calls.hasUnknownArguments = true);
+    for (Change change : changes) {
+      if (change.property().equals(ShownReleases.COMMIT) && declared.isPresent()) {
+        calls.commits.computeIfAbsent(declared.get(), _ -> new HashSet<>()).add(change.after());
+      }
+    }
     String name = name(result);
     String unique = name;
     for (int i = 2; digests.containsKey(unique); i++) {

@@ -5,8 +5,10 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -33,6 +35,10 @@ final class PlannedCalls {
   final Set<String> planned = new HashSet<>();
   final Set<String> inSync = new HashSet<>();
   final Set<String> conditional = new HashSet<>();
+
+  /** The commits that the plan shows, by declaration. */
+  final Map<String, Set<String>> commits = new HashMap<>();
+
   boolean hasUnknownArguments;
   boolean hasHousekeeping;
 

@@ -186,6 +186,7 @@ public record PlannedRun(
         present
             .filter(comparison::isEqual)
             .orElseGet(() -> comparison.check(plan.values().isEmpty()));
+    comparison.requireSameReleases(now);
     Optional<PlanRecorder> assuming =
         plan.withAssumptions()
             .map(other -> new PlanComparison(checks, other, permission).check(true));

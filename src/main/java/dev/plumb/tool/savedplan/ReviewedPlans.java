@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class ReviewedPlans {
 
   private final Set<String> approved = new HashSet<>();
+  private final ShownReleases releases = new ShownReleases();
   private final List<PlanFile> ofOtherVersions = new ArrayList<>();
 
   /** Reads the plans below a directory. */
@@ -31,6 +32,7 @@ final class ReviewedPlans {
             PlanFile.readVerified(file, Optional.empty(), environment)
                 .warnIfNewer(file, environment);
         approved.addAll(plan.declarations().keySet());
+        releases.add(plan);
         if (!plan.isOfThisVersion()) {
           ofOtherVersions.add(plan);
         }
@@ -59,7 +61,14 @@ final class ReviewedPlans {
       PlanOfOtherVersion other = new PlanOfOtherVersion(plan, now);
       open.keySet().removeIf(digest -> now.resultOf(digest).filter(other::shows).isPresent());
     }
-    return open.values().stream().distinct().sorted().toList();
+    Stream<String> moved =
+        now.results().values().stream()
+            .map(PlanRecorder.Result::reported)
+            .filter(
+                each ->
+                    ShownReleases.previews(each) && !open.containsValue(PlanRecorder.name(each)))
+            .flatMap(releases::others);
+    return Stream.concat(open.values().stream(), moved).distinct().sorted().toList();
   }
 
   /** Returns whether one is of a version whose plans made all assumptions. */

@@ -45,7 +45,7 @@ nginx_complaints() {
   done | sort -n | head -n 1)
   [ -n "$ticks" ] || return
   # /proc/uptime can be that of a container, so a new process tells the time.
-  born=$((($(date +%s%3N) - ($(cut -d ' ' -f 22 /proc/self/stat) - ticks) * 10) / 1000))
+  born=$((($(date +%s%N) / 1000000 - ($(cut -d ' ' -f 22 /proc/self/stat) - ticks) * 10) / 1000))
   case $1 in /*) own_log "$1" "$2" $((born + 1)) | grep -aF "$mark"; return ;; esac
   printf '%s\n' "$lines" | awk -v born="$(unset TZ; date -d "@$born" '+%Y/%m/%d %T')" '$1 ~ /^[0-9]/ && $1 " " $2 > born'
 }

@@ -33,7 +33,7 @@ units() {
   [ -n "$names" ] || return 0
   # shellcheck disable=SC2086 # one name on each line
   shown=$(manager show -p Id,Names,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,DropInPaths,Transient,Job,Type,BusName,Result,ReloadResult,NRestarts,MainPID,TriggeredBy,PartOf,BindsTo,Requires,ExecMainCode,ExecMainStatus,ExecMainStartTimestamp,StateChangeTimestamp,StateChangeTimestampMonotonic,ConditionTimestamp,Accept,TimersCalendar,TimersMonotonic -- $names) || echo '@unread systemd'
-  printf '%s\n' "$shown" @notes
+  printf '%s\n' "$shown" "@notes$failures"
   # A service's own properties come before its Id.
   main='' restarts=0
   for line in $shown; do
@@ -81,6 +81,10 @@ dockerd_process() {
     grep -lx dockerd /proc/[0-9]*/comm | cut -d / -f 3 | sort -n | head -n 1
   fi
 }
+# A mount of a single file keeps that file when a rename replaces it.
+replaced_mounts() {
+  ! grep -q '//deleted ' "/proc/$2/mountinfo" || echo "$1 replaced file"
+}
 containers() {
   { [ -w /var/run/docker.sock ] && command -v docker >/dev/null && pid=$(dockerd_process) && [ -n "$pid" ]; } || return 0
   ids=$(ask_docker ps -aq) || { echo '@unread docker'; return 0; }
@@ -100,7 +104,7 @@ containers() {
   [ $? -le 1 ] || echo '@unread docker'
   printf '%s\n' "$shown" @notes
   for line in $shown; do
-    case $line in /*) name=${line%% *} ;; +[1-9]*) line=${line#+}; rejection "$name" "${line%% *}" ;; esac
+    case $line in /*) name=${line%% *} ;; +[1-9]*) line=${line#+}; rejection "$name" "${line%% *}"; replaced_mounts "$name" "${line%% *}" ;; esac
   done
   case $shown in *' running 0 false '[1-9]*)
     ask_docker events --since 10m --until 0s --filter type=container --filter event=die --format '/{{.Actor.Attributes.name}} ended {{index .Actor.Attributes "exitCode"}}' ;;

@@ -69,7 +69,9 @@ class ServiceComparisonTest {
                 each ->
                     each instanceof Verdict.Down down
                         ? (down.wasBroken() ? "still " : "") + down.how()
-                        : each instanceof Verdict.Unsettled ? "unsettled" : "open")
+                        : each instanceof Verdict.Unsettled
+                            ? "unsettled"
+                            : each instanceof Verdict.Ended ? "ended" : "open")
             .findFirst()
             .orElse("fine");
   }
@@ -126,7 +128,11 @@ class ServiceComparisonTest {
           none | failed | 110 | apt-get install app | has failed (exit status 1)
           none | failed TriggeredBy=app.timer | 110 | true | fine
           none | failed Transient=yes UnitFileState=transient | 110 | true | fine
-          none | dead since=105 | 110 | systemctl start app | fine
+          none | dead since=105 | 110 | systemctl start app | ended
+          none | dead since=105 | 110 | apt-get install app | fine
+          none | dead since=105 | 110 | systemctl start app; systemctl stop app | fine
+          none | dead since=105 Type=oneshot | 110 | systemctl start app | fine
+          none | dead since=105 TriggeredBy=app.socket | 110 | systemctl start app | fine
           failed | failed | 110 | true | fine
           failed | failed since=105 | 110 | systemctl start app | still has failed (exit status 1)
           running NRestarts=9 since=99 | waiting NRestarts=12 | 120 | true | fine
@@ -199,6 +205,19 @@ class ServiceComparisonTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "108, 110, open",
+    "108, 123, fine",
+    "120, 121, 'keeps failing, and is started again each time'"
+  })
+  void followsAUnitThatRunsAgainAfterAFailure(int started, int time, String expected) {
+    String now = unit("running since=" + started) + "@notes\napp.service failed yes\n";
+
+    assertThat(verdict(list(100, "a", unit("running")), list(time, "a", now), "true"))
+        .isEqualTo(expected);
+  }
+
   /** The state is the status, the exit status and the restart policy. */
   private static String container(String name, String dockerd, String state, String events) {
     String[] words = state.split(" ");
@@ -228,6 +247,9 @@ class ServiceComparisonTest {
           running 0 no | none | 7 | app die 2 | true | has ended with exit status 2, and is gone
           running 0 no | none | 7 | app kill 9,app die 137 | true | fine
           running 0 always | restarting 1 always | 7 | '' | true | waits for a restart (exit status 1)
+          running 0 always | exited 1 always | 7 | '' | ./retire.sh | unsettled
+          running 0 always | exited 1 always | 7 | app die 1 | true | has failed (exit status 1)
+          running 0 always | exited 1 always | 7 | '' | docker restart app | has failed (exit status 1)
           none | exited 1 no | 7 | '' | docker run --name app job | fine
           none | exited 1 always | 7 | '' | ./deploy.sh | has failed (exit status 1)
           none | exited 1 no | 7 | '' | docker run -d --name=app server | has failed (exit status 1)

@@ -64,6 +64,21 @@ class PlanConsequencesTest {
   }
 
   @Test
+  void listsTheRemovalsThatMayFollowACommand() throws IOException {
+    project.plan(
+        """
+        - file: {path: DIR/earlier, state: absent}
+        - command: sh DIR/upgrade
+        - file: {path: DIR/later, state: absent}
+        """);
+    String line = "may remove " + project.file("later") + " on a";
+    assertThat(project.output()).contains(line).containsOnlyOnce("may remove");
+
+    project.plumb("plan", "show", project.file("plan").toString());
+    assertThat(project.output()).contains(line);
+  }
+
+  @Test
   void staysStrictWithoutAnOption() throws IOException {
     planHiddenChange();
     assertThat(project.apply()).isEqualTo(6);

@@ -3,13 +3,15 @@
   hosts: all
   gather_facts: false
   tasks:
-    - name: temporary files can be written
-      command: test -w /tmp
-      changed_when: false
+    # Finds the host's web servers, and asks each site for "/", on the host itself.
+    # A new 500, 502, 504 or silence is an outage. The servers of your own machine are left alone.
+    - name: the web servers answer
+      web_health:
+      when: inventory_hostname != "localhost"
 
-    # - name: the site answers
+    # - name: the application works
     #   uri:
-    #     url: http://localhost/
+    #     url: http://localhost:3000/status
 
     # - name: the database listens
     #   wait_for:

@@ -1,0 +1,40 @@
+# title: ask the web servers
+# Prints "PORT NAME PROGRAM ANSWER" for each site. The answer is a status, "timeout", "closed" or "unasked".
+# Arguments: the ports to leave out.
+export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
+set -f
+# include web-servers.sh
+has() { command -v "$1" >/dev/null; }
+request() { printf 'GET / HTTP/1.0\r\nHost: %s\r\nUser-Agent: plumb\r\n\r\n' "$host"; }
+# Argument: the scheme. Sets $answer.
+ask() {
+  host=${name#-} host=${host:-localhost}
+  case $address in *:*) peer="[$address]:$port" ;; *) peer=$address:$port ;; esac
+  if has curl; then
+    answer=$(curl -q -gsk --noproxy '*' -A plumb -m 5 --max-filesize 1000000 -o /dev/null -w 'HTTP/1 %{http_code}' --connect-to "::$peer" "$1://$host:$port/")
+  elif [ "$1" = http ] && has bash && has timeout; then
+    # shellcheck disable=SC2016 # for the inner shell
+    answer=$(request | timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && head -c 12 <&3' "$address" "$port")
+  elif [ "$1" = https ] && has openssl && has timeout; then
+    # shellcheck disable=SC2016 # for the inner shell
+    answer=$(request | timeout 5 sh -c 'openssl s_client -quiet -connect "$0" -servername "$1" | head -c 12' "$peer" "$host")
+  else
+    answer=${answer:-unasked}
+    return
+  fi
+  case $?:$answer in *:HTTP/*' '[1-5][0-9][0-9]) answer=${answer##* } ;; 28:* | 124:*) answer=timeout ;; *) answer=closed ;; esac
+} 2>/dev/null
+has awk || { echo 'The host has no awk.' >&2; exit 1; }
+web_servers | sort -n | awk -v except=" $* " '!index(except, " " $1 " ") && (!$1 || (!seen[$1, $2]++ && ++count[$1] <= 20))' | {
+  while read -r port name scheme address program; do
+    [ "$port" != 0 ] || { echo "0 - $program $name"; continue; }
+    {
+      answer=
+      ask "$scheme"
+      # Only the configurations of nginx and HAProxy have shown where TLS is on.
+      case $answer:$scheme:$program in *:nginx | *:haproxy) ;; closed:http:*) ask https ;; esac
+      echo "$port $name $program $answer"
+    } &
+  done
+  wait
+}

@@ -1,0 +1,6 @@
+returns:
+  sites: A list with the `port`, `name`, `program` and `answer` of each site. The answer is a status such as `"200"`, or `timeout`, `closed` or `unasked`.
+examples: |
+  - name: the web servers answer
+    web_health:
+      except: [8081]

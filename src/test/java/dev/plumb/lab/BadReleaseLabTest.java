@@ -1,0 +1,195 @@
+package dev.plumb.lab;
+
+import static dev.plumb.lab.LabHosts.output;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.builtin.net.WebHealthModule;
+import dev.plumb.remote.ShellScript;
+import dev.plumb.shell.ShellQuote;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the files of {@code plumb init} notice of a release, without an edit. */
+@OnTheLab
+class BadReleaseLabTest {
+
+  private static final String RELEASE =
+      """
+      - copy: {dest: /srv/shop, content: "%s"}
+      - service: {name: shop, state: restarted}
+      """;
+
+  @TempDir Path project;
+
+  @BeforeEach
+  void init() {
+    LabHosts.launch(project, "init").endedWith(0);
+  }
+
+  private String apply(int status, String hosts, String tasks) throws IOException {
+    Files.writeString(
+        project.resolve("site.yml"),
+        """
+        - hosts: all
+          serial: 1
+          gather_facts: false
+          handlers: [{name: reload, service: {name: nginx, state: reloaded}}]
+          tasks:
+        """
+            + tasks.indent(4));
+    String inventory = LabHosts.inventory().toString();
+    return LabHosts.launch(project, "apply", "site.yml", "-i", inventory, "--limit", hosts)
+        .endedWith(status)
+        .out();
+  }
+
+  private String site(int status, int port, int answer) throws IOException {
+    return apply(
+        status,
+        "node0",
+        """
+        - copy: {dest: /etc/nginx/conf.d/shop.conf, content: "server { listen %d; server_name shop.test; return %d; }"}
+          notify: reload
+        """
+            .formatted(port, answer));
+  }
+
+  private static List<String> answers(String launcher, String... except) {
+    List<String> words =
+        ShellScript.of(WebHealthModule.class, "web-health.sh").command(except).words();
+    return output("node0", launcher + " " + ShellQuote.line(words))
+        .lines()
+        .filter(line -> !line.startsWith("0 "))
+        .toList();
+  }
+
+  @Test
+  @NewHosts(value = "node0", packages = "nginx-light")
+  void undoesABrokenSiteAndOnlyWarnsOfAMoveOrMaintenance() throws IOException {
+    output("node0", "systemctl start nginx");
+    assertThat(site(0, 80, 200)).doesNotContain("Warning");
+
+    assertThat(site(3, 80, 500))
+        .contains("nginx answers GET / with 500", "works again")
+        .doesNotContain("Site may not work");
+    output("node0", "curl -fH 'Host: shop.test' 127.0.0.1");
+
+    assertThat(site(0, 81, 200)).contains("shop.test, port 80: nginx no longer serves it");
+    assertThat(site(0, 81, 503)).contains("with 503. Before the run, the answer was 200.");
+  }
+
+  @Test
+  @NewHosts(
+      value = "node0",
+      packages = {"nginx-light", "libnginx-mod-stream", "haproxy"})
+  void asksOnlyThePortsOfHttp() {
+    output(
+        "node0",
+        """
+        set -e; cd /etc/nginx
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=a -keyout key -out cert 2>/dev/null
+        echo 'stream { server { listen 7001; proxy_pass 127.0.0.1:7000; } }' >>nginx.conf
+        echo 'server { listen 127.0.0.2:81; return 302 http://127.0.0.1:7000; } server { listen 7002 proxy_protocol; }' >conf.d/a.conf
+        echo 'server { listen 82 ssl; server_name a.test; ssl_certificate cert; ssl_certificate_key key; return 204; }' >conf.d/b.conf
+        printf 'frontend web\\n bind :83\\nlisten db\\n bind :7003\\n mode tcp\\n server a 127.0.0.1:7000\\n' >>/etc/haproxy/haproxy.cfg
+        systemd-run -q -u other python3 -c 'import socket; socket.create_server(("", 7000)).accept()' nginx
+        systemd-run -q python3 -m http.server -d /srv 84
+        systemctl restart nginx haproxy
+        until ss -ltn | grep -q ':84 ' && ss -ltn | grep -q :7000; do sleep 0.1; done
+        """);
+    String[] all = {
+      "80 - nginx 200",
+      "81 - nginx 302",
+      "82 a.test nginx 204",
+      "83 - haproxy 503",
+      "84 - http.server 200"
+    };
+
+    assertThat(answers("")).containsExactlyInAnyOrder(all);
+    assertThat(answers("runuser -u nobody --")).containsExactlyInAnyOrder(all);
+    assertThat(answers("", "81", "82", "83", "84")).containsExactly(all[0]);
+    assertThat(answers("rm /usr/bin/curl;")).containsExactlyInAnyOrder(all);
+    output("node0", "systemctl is-active other");
+  }
+
+  @Test
+  @NewHosts(
+      value = "node0",
+      packages = {"busybox-static", "docker.io", "logrotate", "nftables", "nginx-light"})
+  void asksContainersAndNamesOneThatMountsAReplacedFile() throws IOException {
+    output(
+        "node0",
+        """
+        set -e; systemctl stop nginx; systemctl start docker; mkdir /srv/image; cd /srv/image
+        cp /bin/busybox .; ln -s busybox httpd; echo old >index.html; tar -c . | docker import - shop
+        docker run -d -p 9001:80 -v $PWD/index.html:/index.html --name shop shop /busybox httpd -f
+        docker run -d -p 9002:8080 shop /httpd -f -p 8080
+        docker run -d -p 9003:5432 shop /busybox nc -l -p 5432
+        until curl -s 127.0.0.1:9001 && curl -s 127.0.0.1:9002; do sleep 0.1; done
+        """);
+    String page = "- copy: {dest: /srv/image/index.html, content: %s}\n";
+
+    assertThat(answers("")).containsExactlyInAnyOrder("9001 - container 200", "9002 - httpd 200");
+    assertThat(apply(0, "node0", page.formatted("a") + "- command: docker restart -t 0 shop"))
+        .doesNotContain("Warning");
+    assertThat(apply(0, "node0", page.formatted("b")))
+        .contains("The container shop on node0 mounts a path that was replaced");
+  }
+
+  private static void serve(String host) {
+    output(
+        host,
+        """
+        echo 'systemd-notify --ready; sleep 1d' >/srv/shop
+        printf '[Service]\\nType=notify\\nNotifyAccess=all\\nExecStart=sh /srv/shop\\n' >/run/systemd/system/shop.service
+        systemctl daemon-reload; systemctl start shop
+        """);
+  }
+
+  @Test
+  @NewHosts({"node1", "node2"})
+  void keepsAReleaseThatDiesLateFromTheSecondHost() throws IOException {
+    serve("node1");
+    serve("node2");
+
+    assertThat(
+            apply(3, "node1,node2", RELEASE.formatted("systemd-notify --ready; sleep 7; exit 1")))
+        .contains("Not attempted because other hosts failed: node2");
+    output("node1", "systemctl is-active shop && grep 1d /srv/shop");
+  }
+
+  @Test
+  @NewHosts("node2")
+  void countsTheFailuresOfAUnitThatAnotherOneStartsAgain() throws IOException {
+    serve("node2");
+    output(
+        "node2",
+        "printf '[Path]\\nPathExists=/srv/shop\\n' >/run/systemd/system/shop.path; systemctl start shop.path");
+    String tasks =
+        RELEASE.formatted("systemd-notify --ready; sleep 4; touch /run/died; exit 1")
+            + "- wait_for: {path: /run/died}\n";
+
+    assertThat(apply(3, "node2", tasks)).contains("shop.service on node2 ran before the run");
+    output("node2", "grep 1d /srv/shop");
+  }
+
+  @Test
+  @NewHosts("node2")
+  void namesANewServiceThatEndsUnlessItIsAJob() throws IOException {
+    output(
+        "node2",
+        """
+        cd /run/systemd/system; printf '[Service]\\nExecStart=sleep 3\\n' >shop.service
+        printf '[Service]\\nType=oneshot\\nExecStart=true\\n' >job.service; systemctl daemon-reload
+        """);
+
+    assertThat(apply(0, "node2", "- command: systemctl start shop job"))
+        .contains("shop.service on node2 has ended without an error")
+        .doesNotContain("job.service");
+  }
+}
