@@ -1,6 +1,6 @@
 # The mask has taken the place of the unit's file.
 - name: unmask etcd
-  command:
+  command: # noqa: command-instead-of-module -- a new host has no such unit yet
     argv: [systemctl, unmask, --, "${etcd_unit}.service"]
     onlyif: test ${quote("/etc/systemd/system/" + etcd_unit + ".service")} -ef /dev/null
   when: etcd_state == "present"

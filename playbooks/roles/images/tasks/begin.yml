@@ -2,7 +2,7 @@
 
 # It only fills docker's cache on the host that builds, while other plays run. Hosts that join a cluster get a copy instead.
 - name: begin the Jupyter image of a new cluster
-  command:
+  command: # noqa: command-instead-of-module -- only the cache is filled
     argv: [docker, build, --quiet, --force-rm, "-"]
     stdin: ${template("../templates/jupyter/Dockerfile.ftl")}
     unless: docker inspect --type image -- ${quote(jupyter_image)}
