@@ -39,8 +39,11 @@
 
     # Only a warning: the backups of a released cluster can have such a file.
     - name: check the drop-ins of the backups
-      unit_drop_ins: {name: "${item}", host: "${inventory_hostname}", accepted: "${cluster_accepted_drop_ins}"}
-      loop: [plumb-backup, plumb-backup.timer]
+      unit_drop_ins: {name: plumb-backup, host: "${inventory_hostname}", accepted: "${cluster_accepted_drop_ins}"}
+
+    # As the second item of a loop, it would cost a round trip.
+    - name: check the drop-ins of the backups' timer
+      unit_drop_ins: {name: plumb-backup.timer, host: "${inventory_hostname}", accepted: "${cluster_accepted_drop_ins}"}
 
     - name: run the timer of the backups
       service:
