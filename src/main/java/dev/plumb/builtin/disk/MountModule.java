@@ -2,6 +2,8 @@ package dev.plumb.builtin.disk;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
@@ -20,6 +22,7 @@ import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -41,7 +44,8 @@ import java.util.stream.Stream;
 public final class MountModule
     implements TaskModule<MountModule.Spec, MountModule.Found>,
         ChangesFiles<MountModule.Spec>,
-        ShowsLines<MountModule.Spec, MountModule.Found> {
+        ShowsLines<MountModule.Spec, MountModule.Found>,
+        Warns<MountModule.Spec, MountModule.Found> {
 
   /** The wanted state. */
   enum State {
@@ -286,6 +290,25 @@ public final class MountModule
       exists = false;
     }
     return Plan.of(changes, new Found(text, mounted, exists));
+  }
+
+  @Override
+  public List<Diagnostic> warnings(Spec spec, Found found) {
+    if (!spec.state().isMounted() || !spec.state().isListed()) {
+      return List.of();
+    }
+    return new Fstab(found.fstab(), spec, found.mounted().realPath())
+        .entries().stream()
+            .limit(1)
+            .flatMap(listed -> found.mounted().kept(spec.entry(), listed).stream())
+            .map(
+                kept ->
+                    Diagnostic.warning(
+                        "Edit waits for the next mount",
+                        Place.NONE,
+                        "%s is mounted, and can keep its former %s until it is mounted again. plumb does not unmount it, because that could lose data."
+                            .formatted(spec.path(), kept)))
+            .toList();
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -84,6 +85,35 @@ record Mounted(String realPath, Source source, List<MountEntry> stack) {
         && !top.type().equals("autofs")
         && !top.source().equals(desired.source())
         && (desired.source().matches(".*[/=:].*") || !top.type().equals(desired.type()));
+  }
+
+  /** Returns what a remount does not take from an edited entry, if the file system stays. */
+  Optional<String> kept(MountEntry desired, MountEntry listed) {
+    if (stack.isEmpty() || isRemote(desired) || hasOtherSource(desired, Optional.of(listed))) {
+      return Optional.empty();
+    }
+    MountEntry top = stack.getLast();
+    if (top.type().equals(listed.type())
+        && !desired.type().matches("auto|none|" + Pattern.quote(top.type()))) {
+      return Optional.of("type");
+    }
+    if (source == Source.UNKNOWN
+        && top.source().equals(listed.source())
+        && !top.source().equals(desired.source())) {
+      return Optional.of("source");
+    }
+    List<String> dropped = new ArrayList<>(settings(listed));
+    dropped.removeAll(settings(desired));
+    dropped.retainAll(settings(top));
+    return dropped.stream().findFirst().map(name -> "option " + name);
+  }
+
+  /** Returns the names of the options that have a value. */
+  private static List<String> settings(MountEntry entry) {
+    return Stream.of(entry.options().split(","))
+        .filter(option -> option.contains("="))
+        .map(option -> option.substring(0, option.indexOf('=')))
+        .toList();
   }
 
   static boolean isRemote(MountEntry entry) {

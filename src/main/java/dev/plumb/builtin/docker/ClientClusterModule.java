@@ -10,6 +10,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Step;
@@ -27,7 +28,8 @@ import java.util.function.Function;
 
 /** As {@link ClientModule}, for a module that plans all hosts together. */
 public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
-    ClusterModule<S, T> module) implements BlockedByHosts<S, T>, Observes<S>, IndependentHosts {
+    ClusterModule<S, T> module)
+    implements BlockedByHosts<S, T>, Observes<S>, IndependentHosts, Creation.Source<S, T> {
 
   @Override
   public ModuleInfo<S> info() {
@@ -95,6 +97,11 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
   @Override
   public List<Diagnostic> warnings(Map<HostName, S> specs, Map<HostName, T> states) {
     return module.warnings(specs, states);
+  }
+
+  @Override
+  public List<Creation> creations(S spec, T state) {
+    return Creation.all(module, spec, state);
   }
 
   @Override

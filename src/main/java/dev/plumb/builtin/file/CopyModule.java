@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FilePlacement;
@@ -18,6 +19,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
@@ -41,7 +43,8 @@ public final class CopyModule
         ChangesFiles<CopySpec>,
         Warns<CopySpec, CopyFound>,
         Reversible<CopySpec, CopyFound>,
-        ShowsLines<CopySpec, CopyFound> {
+        ShowsLines<CopySpec, CopyFound>,
+        Creation.Source<CopySpec, CopyFound> {
 
   @Override
   public ModuleInfo<CopySpec> info() {
@@ -167,6 +170,38 @@ public final class CopyModule
                 inside ->
                     new CopyFound(
                         found.at(), found.isFolder(), Optional.of(inside), found.source()));
+  }
+
+  @Override
+  public List<Creation> creations(CopySpec spec, CopyFound found) {
+    RemotePath dest = spec.dest().path();
+    List<Creation> all = new ArrayList<>();
+    boolean isLink = found.at().entry() instanceof FileEntry.Link;
+    if (spec.follow() != isLink) {
+      all.add(
+          Creation.of(
+                  "The task has replaced the symbolic link %s already".formatted(dest),
+                  spec.follow(),
+                  "Make the link again with the module file.")
+              .with("follow", spec.follow(), Creation.Found.UNKNOWN)
+              .onlyIfWitnessed());
+    }
+    boolean isContents =
+        spec.src().orElse(null) instanceof FileSource.Folder folder && folder.contents();
+    boolean isDest = isContents || spec.dest().folder();
+    if (spec.directoryMode().isPresent() && (isDest || spec.parents())) {
+      FileEntry directory = isDest ? found.at().entry() : found.at().folder();
+      boolean hasMode =
+          directory instanceof FileEntry.Directory(FileAttributes is)
+              && spec.directoryMode().get().applyTo(is.mode(), true).equals(is.mode());
+      all.add(
+          Creation.of(
+                  "The directory %s exists already".formatted(isDest ? dest : dest.parent()),
+                  directory instanceof FileEntry.Present,
+                  "It keeps its mode; set that with the module file.")
+              .with("directory_mode", spec.directoryMode(), Creation.Found.sameIf(hasMode)));
+    }
+    return all;
   }
 
   /** Makes the directories above the copy of a directory. */

@@ -18,6 +18,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.PathThings;
@@ -42,7 +43,8 @@ import java.util.stream.Stream;
 public final class FileModule
     implements TaskModule<FileSpec, FileFound>,
         ChangesFiles<FileSpec>,
-        Reversible<FileSpec, FileFound> {
+        Reversible<FileSpec, FileFound>,
+        Creation.Source<FileSpec, FileFound> {
 
   @Override
   public ModuleInfo<FileSpec> info() {
@@ -178,6 +180,23 @@ public final class FileModule
           new Plan.Action<>(timed.apply(changes), verdict);
       default -> plan;
     };
+  }
+
+  @Override
+  public List<Creation> creations(FileSpec spec, FileFound found) {
+    // The probe follows a symbolic link, which then looks like a hard one.
+    return spec.state().equals(Optional.of(FileSpec.State.HARD)) && spec.follow()
+        ? List.of(
+            Creation.of(
+                    "%s leads to the file already".formatted(spec.path()),
+                    plan(spec, found) instanceof Plan.InSync,
+                    "To replace a symbolic link, set \"follow: false\".")
+                .with(
+                    "state",
+                    spec.state(),
+                    Optional.of(FileSpec.State.LINK),
+                    Creation.Found.UNKNOWN))
+        : List.of();
   }
 
   private static Plan<FileFound> planState(FileSpec spec, FileFound found) {

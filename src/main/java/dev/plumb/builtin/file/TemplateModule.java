@@ -11,6 +11,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Reversible;
@@ -27,7 +28,8 @@ public final class TemplateModule
     implements TaskModule<TemplateSpec, CopyFound>,
         ChangesFiles<TemplateSpec>,
         Warns<TemplateSpec, CopyFound>,
-        Reversible<TemplateSpec, CopyFound> {
+        Reversible<TemplateSpec, CopyFound>,
+        Creation.Source<TemplateSpec, CopyFound> {
 
   private final CopyModule copy = new CopyModule();
 
@@ -78,6 +80,11 @@ public final class TemplateModule
   @Override
   public Plan<CopyFound> plan(TemplateSpec spec, CopyFound found) {
     return copy.plan(spec.asCopy(found), found);
+  }
+
+  @Override
+  public List<Creation> creations(TemplateSpec spec, CopyFound found) {
+    return copy.creations(spec.asCopy(), found);
   }
 
   @Override

@@ -47,7 +47,7 @@ record TemplateSpec(
     @Arg(
             doc =
                 "Whether a symbolic link at the destination is followed. By default the file"
-                    + " replaces it.")
+                    + " replaces it. A replaced link does not return; that edit gets a warning.")
         boolean follow,
     @Arg(
             doc =
@@ -61,7 +61,8 @@ record TemplateSpec(
         String outputEncoding,
     @Canonical.Added
         @Arg(
-            doc = "The mode of the directories in src, and of those that parents makes.",
+            doc =
+                "The mode of the directories in src, and of those that parents makes. If dest or its parent keeps another mode, an edit gets a warning.",
             example = "'0755'")
         Optional<ModeChange> directoryMode,
     @Canonical.Added

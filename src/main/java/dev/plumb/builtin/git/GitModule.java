@@ -11,6 +11,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -30,7 +31,10 @@ import java.util.stream.Stream;
 
 /** Keeps a checkout of a Git repository at a branch, tag or commit. */
 public final class GitModule
-    implements TaskModule<GitSpec, GitState>, Undoable<GitSpec, GitState>, Restorer {
+    implements TaskModule<GitSpec, GitState>,
+        Undoable<GitSpec, GitState>,
+        Restorer,
+        Creation.Source<GitSpec, GitState> {
 
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
@@ -104,6 +108,23 @@ public final class GitModule
                   .toList(),
               found.wanted().orElseThrow());
     };
+  }
+
+  @Override
+  public List<Creation> creations(GitSpec spec, GitState found) {
+    // A fetch applies these two.
+    Creation.Found fetched = Creation.Found.sameIf(plan(spec, found) instanceof Plan.Needed);
+    return List.of(
+        Creation.of(
+                "The checkout %s exists already".formatted(spec.dest()),
+                found instanceof GitState.Checkout,
+                "To clone it anew, save what it has of value and remove it, or set another \"dest\".")
+            .with("depth", spec.depth(), Creation.Found.UNKNOWN)
+            .with("single_branch", spec.singleBranch(), Creation.Found.UNKNOWN)
+            .with("umask", spec.umask(), Creation.Found.UNKNOWN)
+            .with("reference", spec.reference(), Creation.Found.UNKNOWN)
+            .with("remote", spec.remote(), "origin", fetched)
+            .with("refspec", spec.refspec(), fetched));
   }
 
   private static Plan<GitState> update(

@@ -2,6 +2,7 @@ package dev.plumb.builtin.git;
 
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.shell.ShellQuote;
@@ -41,13 +42,26 @@ record GitSpec(
     @Arg(doc = "Whether to update an existing checkout.", defaultValue = "true") boolean update,
     @Arg(doc = "Whether to create a missing checkout.", defaultValue = "true", aliases = "clone")
         boolean cloneMissing,
-    @Arg(doc = "The number of commits to fetch. Default: all.", example = "1")
+    @Arg(
+            doc =
+                "The number of commits to fetch. Default: all. It acts only on what is fetched from now on; an edit gets a warning.",
+            example = "1")
         Optional<Integer> depth,
-    @Arg(doc = "Whether to fetch only the desired branch.") boolean singleBranch,
+    @Arg(
+            doc =
+                "Whether to fetch only the desired branch. It acts only on what is fetched from now on; an edit gets a warning.")
+        boolean singleBranch,
     @Arg(doc = "Whether to update submodules.", defaultValue = "true") boolean recursive,
-    @Arg(doc = "A reference to fetch in addition.", example = "+refs/pull/*:refs/heads/pr/*")
+    @Arg(
+            doc =
+                "A reference to fetch in addition. It acts only on what is fetched from now on; an edit gets a warning.",
+            example = "+refs/pull/*:refs/heads/pr/*")
         Optional<String> refspec,
-    @Arg(doc = "The name of the remote.", example = "upstream", defaultValue = "origin")
+    @Arg(
+            doc =
+                "The name of the remote. It acts only on what is fetched from now on; an edit gets a warning.",
+            example = "upstream",
+            defaultValue = "origin")
         String remote,
     @Arg(doc = "The private key for SSH, on the host.", example = "/root/.ssh/deploy")
         Optional<RemotePath> keyFile,
@@ -58,11 +72,15 @@ record GitSpec(
         Optional<String> sshOpts,
     @Arg(doc = "The git program.", example = "/opt/git/bin/git", defaultValue = "git")
         String executable,
-    @Canonical.Added @Arg(doc = "The umask for the files of the checkout.", example = "'027'")
+    @Canonical.Added
+        @Arg(
+            doc =
+                "The umask for the files of the checkout. It acts only on what is fetched from now on; an edit gets a warning.",
+            example = "'027'")
         Optional<FileMode> umask,
     @Canonical.Added
         @Arg(
-            doc = "A repository on the host whose objects a new checkout borrows.",
+            doc = "A repository on the host whose objects a new checkout borrows." + Creation.DOC,
             example = "/var/cache/app.git")
         Optional<RemotePath> reference,
     @Canonical.Added

@@ -12,6 +12,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.ShowsVersions;
@@ -45,7 +46,8 @@ public final class AptModule
         ExplainsChange<AptSpec, AptState>,
         Reversible<AptSpec, AptState>,
         Warns<AptSpec, AptState>,
-        ShowsVersions<AptSpec, AptState> {
+        ShowsVersions<AptSpec, AptState>,
+        Creation.Source<AptSpec, AptState> {
 
   @Override
   public ModuleInfo<AptSpec> info() {
@@ -157,6 +159,11 @@ public final class AptModule
   @Override
   public Plan<AptState> plan(AptSpec spec, AptState state) {
     return AptMarks.addTo(planPackages(spec, state), state);
+  }
+
+  @Override
+  public List<Creation> creations(AptSpec spec, AptState found) {
+    return AptCreations.of(spec, found, "install_recommends");
   }
 
   private Plan<AptState> planPackages(AptSpec spec, AptState state) {

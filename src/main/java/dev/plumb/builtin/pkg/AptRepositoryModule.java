@@ -9,6 +9,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -47,7 +48,8 @@ public final class AptRepositoryModule
     implements TaskModule<AptRepositoryModule.Spec, Map<RemotePath, String>>,
         Reversible<AptRepositoryModule.Spec, Map<RemotePath, String>>,
         Restorer,
-        ShowsLines<AptRepositoryModule.Spec, Map<RemotePath, String>> {
+        ShowsLines<AptRepositoryModule.Spec, Map<RemotePath, String>>,
+        Creation.Source<AptRepositoryModule.Spec, Map<RemotePath, String>> {
 
   private static final String IN_FILE = "repository in ";
 
@@ -64,10 +66,14 @@ public final class AptRepositoryModule
       @Arg(
               doc =
                   "The name of the file in /etc/apt/sources.list.d for a new repository. Default:"
-                      + " made from the URL.",
+                      + " made from the URL."
+                      + Creation.DOC,
               example = "example")
           Optional<String> filename,
-      @Arg(doc = "The file mode of a new file.", example = "'0644'", defaultValue = "0644")
+      @Arg(
+              doc = "The file mode of a new file." + Creation.DOC,
+              example = "'0644'",
+              defaultValue = "0644")
           FileMode mode,
       @Arg(
               doc = "Whether to update the package lists after a change.",
@@ -269,6 +275,26 @@ public final class AptRepositoryModule
       after.remove(task.marker());
     }
     return Plan.of(changes, after);
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, Map<RemotePath, String> found) {
+    Spec named = spec.expanded(found).orElse(spec);
+    if (spec.state() == Presence.ABSENT) {
+      return List.of();
+    }
+    Map<RemotePath, String> own = Map.of(named.file(), found.getOrDefault(named.file(), ""));
+    return List.of(
+        Creation.of(
+                "The repository is listed already",
+                hasLine(found, line -> is(named, line)),
+                "To list it anew, apply the task once with \"state: absent\".")
+            .identifiedBy(spec.marker())
+            .with(
+                "filename",
+                spec.filename(),
+                Creation.Found.sameIf(hasLine(own, line -> is(named, line))))
+            .with("mode", spec.mode(), new FileMode(0644), Creation.Found.UNKNOWN));
   }
 
   /** Vendors put a token before the host or into the path. */

@@ -60,7 +60,8 @@ record AptSpec(
     @Arg(
             doc =
                 "Whether a removal also removes packages that are no longer needed. Without"
-                    + " \"name\": whether to remove them.")
+                    + " \"name\": whether to remove them."
+                    + AptCreations.DOC_OF_REMOVAL)
         boolean autoremove,
     @Arg(
             doc =
@@ -70,12 +71,13 @@ record AptSpec(
     @Arg(doc = "Whether to omit packages that are not installed.") boolean onlyUpgrade,
     @Arg(
             doc =
-                "Whether to install recommended packages. Default: the configuration of the host.",
+                "Whether to install recommended packages. Default: the configuration of the host."
+                    + AptCreations.DOC,
             example = "false",
             aliases = "install-recommends")
         Optional<Boolean> installRecommends,
     @Arg(
-            doc = "The release to install packages from.",
+            doc = "The release to install packages from." + AptCreations.DOC,
             example = "bookworm-backports",
             aliases = "default-release")
         Optional<String> defaultRelease,

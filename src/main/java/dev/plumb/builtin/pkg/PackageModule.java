@@ -13,6 +13,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.ShowsVersions;
@@ -44,7 +45,8 @@ public final class PackageModule
         Reversible<PackageModule.Spec, PackageModule.Found>,
         ExplainsChange<PackageModule.Spec, PackageModule.Found>,
         Restorer,
-        ShowsVersions<PackageModule.Spec, PackageModule.Found> {
+        ShowsVersions<PackageModule.Spec, PackageModule.Found>,
+        Creation.Source<PackageModule.Spec, PackageModule.Found> {
 
   /** Stands for the packages that nothing requires, also in the probe's script. */
   static final String UNNEEDED = "unneeded packages";
@@ -94,14 +96,17 @@ public final class PackageModule
       @Arg(doc = "On Debian: whether a removal also removes configuration files.") boolean purge,
       @Arg(
               doc =
-                  "Whether a removal also removes packages that are no longer needed. With apt and dnf, it needs no name.")
+                  "Whether a removal also removes packages that are no longer needed. With apt and dnf, it needs no name."
+                      + AptCreations.DOC_OF_REMOVAL)
           boolean autoremove,
       @Arg(
               doc = "Whether the requested version may be older than the installed one.",
               aliases = "oldpackage")
           boolean allowDowngrade,
       @Arg(
-              doc = "Whether to install recommended packages. Default: the host's configuration.",
+              doc =
+                  "Whether to install recommended packages. Default: the host's configuration."
+                      + AptCreations.DOC,
               example = "false",
               aliases = "install_recommends")
           Optional<Boolean> installWeakDeps,
@@ -135,7 +140,7 @@ public final class PackageModule
           Optional<String> deb,
       @Canonical.Added
           @Arg(
-              doc = "On Debian: the release to install packages from.",
+              doc = "On Debian: the release to install packages from." + AptCreations.DOC,
               example = "bookworm-backports")
           Optional<String> defaultRelease,
       @Canonical.Added
@@ -372,6 +377,15 @@ public final class PackageModule
       case Found.Other(PackageManager manager, Map<String, Installation> packages) ->
           other(spec, manager, packages);
     };
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, Found found) {
+    // The plan reports a name that no package of Debian can have.
+    return found instanceof Found.Debian(AptState state)
+            && !(plan(spec, found) instanceof Plan.Blocked)
+        ? AptCreations.of(spec.apt(), state, "install_weak_deps")
+        : List.of();
   }
 
   @Override

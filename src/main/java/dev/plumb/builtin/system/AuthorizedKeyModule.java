@@ -22,6 +22,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.ShowsLines;
@@ -66,7 +67,8 @@ public final class AuthorizedKeyModule
         Reversible<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
         ExplainsChange<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
         Restorer,
-        ShowsLines<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found> {
+        ShowsLines<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
+        Creation.Source<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found> {
 
   private static final FileMode MODE = FileMode.of("0600");
 
@@ -75,7 +77,11 @@ public final class AuthorizedKeyModule
           "(?:^|.*\\s)((?:ssh|ecdsa|sk-ssh|sk-ecdsa|rsa-sha2|webauthn-sk)-\\S+)\\s+([\\w+/]+=*)(?:\\s+(.*))?");
 
   record Spec(
-      @Arg(doc = "The user.", example = "deploy") UserName user,
+      @Arg(
+              doc =
+                  "The user. With path, the file gets this owner only when its keys change; an edit gets a warning.",
+              example = "deploy")
+          UserName user,
       @Arg(
               doc =
                   "The public keys, one on each line; or a URL with them (https, http or file), which the host reads in every run.",
@@ -376,6 +382,20 @@ public final class AuthorizedKeyModule
             : List.of(write(path, owner, text, spec.follow()));
     changes.add(Change.of("keys", count(before), count(after), steps.toArray(Step[]::new)));
     return Plan.of(changes, new Found(found.path(), found.group(), true, text, found.fetched()));
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, Found found) {
+    return spec.path().isEmpty() || spec.state() == Presence.ABSENT
+        ? List.of()
+        : List.of(
+            Creation.of(
+                    "%s has the keys already".formatted(spec.path().get()),
+                    plan(spec, found) instanceof Plan.InSync,
+                    "It keeps its owner; set that with the module file.")
+                .identifiedBy(spec.key())
+                .with("user", spec.user(), "", Creation.Found.UNKNOWN)
+                .onlyIfWitnessed());
   }
 
   private static List<String> edited(Spec spec, String keys, List<String> before) {

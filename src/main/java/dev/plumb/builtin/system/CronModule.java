@@ -15,6 +15,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -41,7 +42,8 @@ public final class CronModule
         Reversible<CronModule.Spec, CronModule.State>,
         Restorer,
         Warns<CronModule.Spec, CronModule.State>,
-        ShowsLines<CronModule.Spec, CronModule.State> {
+        ShowsLines<CronModule.Spec, CronModule.State>,
+        Creation.Source<CronModule.Spec, CronModule.State> {
 
   /** The times that cron knows by name. */
   enum SpecialTime {
@@ -99,7 +101,8 @@ public final class CronModule
       @Arg(doc = "Whether to manage a variable of the crontab instead of a job.") boolean env,
       @Arg(
               doc =
-                  "The word in the comment above a new job. Default: plumb; in Ansible content, ansible, because Ansible finds only such jobs.",
+                  "The word in the comment above a new job. Default: plumb; in Ansible content, ansible, because Ansible finds only such jobs."
+                      + Creation.DOC,
               example = "ansible",
               ansibleDefault = "ansible")
           @Canonical.Added
@@ -253,6 +256,27 @@ public final class CronModule
                         "job",
                         some -> some.job(spec.name()),
                         spec.options().backup()));
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, State found) {
+    if (spec.state() == Presence.ABSENT || !(found instanceof State.Table(Crontab table))) {
+      return List.of();
+    }
+    Creation entry =
+        Creation.of(
+                "The table has \"%s\" already".formatted(spec.name()),
+                (spec.env() ? table.variable(spec.name()) : table.job(spec.name())).isPresent(),
+                "To add it anew, apply the task once with \"state: absent\".")
+            .identifiedBy(List.of(spec.env(), spec.user(), spec.cronFile()));
+    if (spec.env()) {
+      return List.of(
+          entry
+              .with("insertafter", spec.options().insertafter(), Creation.Found.UNKNOWN)
+              .with("insertbefore", spec.options().insertbefore(), Creation.Found.UNKNOWN));
+    }
+    boolean isMarked = table.hasMarker(spec.name(), spec.marker().orElse(Crontab.Marker.PLUMB));
+    return List.of(entry.with("marker", spec.marker(), Creation.Found.sameIf(isMarked)));
   }
 
   @Override

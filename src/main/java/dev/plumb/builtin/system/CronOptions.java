@@ -2,16 +2,20 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.Creation;
 import java.util.Optional;
 
 /** The arguments that cron and cronvar share. */
 record CronOptions(
     @Arg(
             doc =
-                "The variable after which a new variable is inserted. Default: the top of the table.",
+                "The variable after which a new variable is inserted. Default: the top of the table."
+                    + Creation.DOC,
             example = "SHELL")
         Optional<String> insertafter,
-    @Arg(doc = "The variable before which a new variable is inserted.", example = "MAILTO")
+    @Arg(
+            doc = "The variable before which a new variable is inserted." + Creation.DOC,
+            example = "MAILTO")
         Optional<String> insertbefore,
     @Arg(doc = "Whether a copy of the old table is kept in the temporary directory.")
         boolean backup) {

@@ -40,6 +40,10 @@ record Crontab(List<String> lines) {
     return marker >= 0 && isJob(marker + 1) ? Optional.of(lines.get(marker + 1)) : Optional.empty();
   }
 
+  boolean hasMarker(String name, Marker style) {
+    return lines.contains(Bytes.line((style == Marker.PLUMB ? MARKER : ANSIBLE_MARKER) + name));
+  }
+
   /** The table with the line as the job of that name, or without the job. */
   Crontab withJob(String name, Optional<String> line, Marker style) {
     List<String> changed = new ArrayList<>(lines);

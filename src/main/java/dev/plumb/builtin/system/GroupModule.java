@@ -9,6 +9,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -34,13 +35,15 @@ import java.util.Optional;
 public final class GroupModule
     implements TaskModule<GroupModule.Spec, GroupModule.State>,
         Reversible<GroupModule.Spec, GroupModule.State>,
-        Restorer {
+        Restorer,
+        Creation.Source<GroupModule.Spec, GroupModule.State> {
 
   record Spec(
       @Arg(doc = "The name of the group.", example = "etcd") UserName name,
       @Arg(doc = "The group ID. Left unchanged by default.", example = "900") Optional<Integer> gid,
       @Arg(doc = "Whether another group may have the same ID.") boolean nonUnique,
-      @Arg(doc = "Whether a new group gets an ID from the range of system groups.") boolean system,
+      @Arg(doc = "Whether a new group gets an ID from the range of system groups." + Creation.DOC)
+          boolean system,
       @Arg(
               doc =
                   "Whether only /etc/group counts. A group from a directory service is then absent, and cannot be created.")
@@ -53,10 +56,14 @@ public final class GroupModule
                   "With state absent: whether to delete a group that is the primary one of a user.")
           boolean force,
       @Canonical.Added
-          @Arg(doc = "The smallest ID for a new group. Default: /etc/login.defs.", example = "2000")
+          @Arg(
+              doc = "The smallest ID for a new group. Default: /etc/login.defs." + Creation.DOC,
+              example = "2000")
           Optional<Integer> gidMin,
       @Canonical.Added
-          @Arg(doc = "The largest ID for a new group. Default: /etc/login.defs.", example = "2999")
+          @Arg(
+              doc = "The largest ID for a new group. Default: /etc/login.defs." + Creation.DOC,
+              example = "2999")
           Optional<Integer> gidMax)
       implements StatesEffects {
     Spec {
@@ -224,6 +231,11 @@ public final class GroupModule
                       .uninterruptedStep())
               .map(State.Present::new);
     };
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, State found) {
+    return AccountCreations.ofGroup(spec, found);
   }
 
   private static Step add(Spec spec) {

@@ -3,6 +3,7 @@ package dev.plumb.builtin.system;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -12,6 +13,7 @@ import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
 import dev.plumb.value.UserName;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,14 +29,20 @@ record SshKeyOptions(
                 "The file of the private key, relative to the home directory. Default: .ssh/id_ and the type.",
             example = ".ssh/deploy")
         Optional<String> sshKeyFile,
-    @Arg(doc = "The type of a new key.", example = "ed25519", defaultValue = "rsa")
+    @Arg(doc = "The type of a new key." + Creation.DOC, example = "ed25519", defaultValue = "rsa")
         String sshKeyType,
-    @Arg(doc = "The size of a new key. Default: ssh-keygen's default.", example = "4096")
+    @Arg(
+            doc = "The size of a new key. Default: ssh-keygen's default." + Creation.DOC,
+            example = "4096")
         Optional<Integer> sshKeyBits,
-    @Arg(doc = "The comment of a new key. Default: the user and the host.", example = "backups")
+    @Arg(
+            doc = "The comment of a new key. Default: the user and the host." + Creation.DOC,
+            example = "backups")
         Optional<String> sshKeyComment,
     @Canonical.Added
-        @Arg(doc = "The passphrase of a new key. Default: none.", example = "${key_passphrase}")
+        @Arg(
+            doc = "The passphrase of a new key. Default: none." + Creation.DOC,
+            example = "${key_passphrase}")
         Optional<Secret> sshKeyPassphrase,
     @Canonical.Added @Canonical.Omitted Language language) {
 
@@ -98,5 +106,27 @@ record SshKeyOptions(
                     sshKeyBits.filter(bits -> bits > 0).map(String::valueOf).orElse(""),
                     "COMMENT",
                     sshKeyComment.orElse(""))));
+  }
+
+  Creation creation(UserName user, Optional<Key> key) {
+    // As in "256 SHA256:DIGEST COMMENT (ED25519)".
+    String shown = key.map(Key::fingerprint).orElse("");
+    String type = " (" + sshKeyType.toUpperCase(Locale.ROOT) + ")";
+    int bits = sshKeyBits.filter(_ -> !sshKeyType.startsWith("ed25519")).orElse(0);
+    return Creation.of(
+            "The SSH key of %s exists already".formatted(user),
+            key.isPresent(),
+            "To get a new key, remove both of its files, or set another \"ssh_key_file\".")
+        .identifiedBy(file())
+        .with("ssh_key_type", sshKeyType, "rsa", Creation.Found.of(shown.endsWith(type)))
+        .with(
+            "ssh_key_bits",
+            sshKeyBits,
+            Creation.Found.of(bits <= 0 || shown.startsWith(bits + " ")))
+        .with(
+            "ssh_key_comment",
+            sshKeyComment,
+            Creation.Found.sameIf(shown.contains(" " + sshKeyComment.orElse("") + " (")))
+        .with("ssh_key_passphrase", sshKeyPassphrase, Creation.Found.UNKNOWN);
   }
 }

@@ -16,6 +16,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.module.internal.NewThing;
 import dev.plumb.remote.Command;
@@ -51,7 +52,8 @@ public final class UserModule
     implements NeedsPrograms<UserSpec, UserState>,
         TaskModule<UserSpec, UserState>,
         Reversible<UserSpec, UserState>,
-        Restorer {
+        Restorer,
+        Creation.Source<UserSpec, UserState> {
 
   private static final String GROUPS = "groups";
 
@@ -203,6 +205,11 @@ public final class UserModule
               new UserState.Absent(false));
       case UserState.Unfinished(Present found) -> finish(spec, found);
     };
+  }
+
+  @Override
+  public List<Creation> creations(UserSpec spec, UserState found) {
+    return AccountCreations.ofUser(spec, found);
   }
 
   /** usermod creates the entry for an expiry date, even an empty one, and moves the hash there. */

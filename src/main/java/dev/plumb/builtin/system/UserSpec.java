@@ -4,6 +4,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
@@ -44,12 +45,16 @@ record UserSpec(
             defaultValue = "true")
         boolean createHome,
     @Arg(
-            doc = "The directory whose files a new home directory gets.",
+            doc = "The directory whose files a new home directory gets." + Creation.DOC,
             example = "/etc/skel-web",
             defaultValue = "/etc/skel")
         RemotePath skeleton,
-    @Arg(doc = "Whether the content moves when the home directory changes.") boolean moveHome,
-    @Arg(doc = "Whether a new user gets an ID from the range of system users.") boolean system,
+    @Arg(
+            doc =
+                "Whether the content moves when the home directory changes. It acts only with that change; a later edit gets a warning.")
+        boolean moveHome,
+    @Arg(doc = "Whether a new user gets an ID from the range of system users." + Creation.DOC)
+        boolean system,
     @Arg(doc = "The full name or the purpose of the user.", example = "etcd daemon")
         Optional<String> comment,
     @Arg(
@@ -75,24 +80,31 @@ record UserSpec(
                     + " number removes it. Left unchanged by default.",
             example = "1893456000")
         Optional<BigDecimal> expires,
-    @Arg(doc = "The umask for the home directory of a new user.", example = "'077'")
+    @Arg(doc = "The umask for the home directory of a new user." + Creation.DOC, example = "'077'")
         Optional<String> umask,
     @Arg(
             doc =
                 "Whether only /etc/passwd counts. A user from a directory service is then absent, and cannot be created.")
         boolean local,
-    @Arg(doc = "With state absent: whether to delete the home directory and the mail spool.")
+    @Arg(
+            doc =
+                "With state absent: whether to delete the home directory and the mail spool. It acts only with the removal; a later edit gets a warning.")
         boolean remove,
     @Arg(doc = "With state absent: whether to delete a user who is logged in.") boolean force,
     PasswordAgeing ageing,
     SshKeyOptions sshKey,
     @Canonical.Added
-        @Arg(doc = "The smallest ID for a new user. Default: /etc/login.defs.", example = "2000")
+        @Arg(
+            doc = "The smallest ID for a new user. Default: /etc/login.defs." + Creation.DOC,
+            example = "2000")
         Optional<Integer> uidMin,
     @Canonical.Added
-        @Arg(doc = "The largest ID for a new user. Default: /etc/login.defs.", example = "2999")
+        @Arg(
+            doc = "The largest ID for a new user. Default: /etc/login.defs." + Creation.DOC,
+            example = "2999")
         Optional<Integer> uidMax,
-    @Canonical.Added @Arg(doc = "The SELinux user of a new user.", example = "user_u")
+    @Canonical.Added
+        @Arg(doc = "The SELinux user of a new user." + Creation.DOC, example = "user_u")
         Optional<String> seuser,
     @Canonical.Added OtherSystems otherSystems)
     implements ManagedPart.Source, StatesEffects {

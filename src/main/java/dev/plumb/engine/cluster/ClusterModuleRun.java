@@ -310,6 +310,7 @@ final class ClusterModuleRun<S extends Record, T> {
       module
           .warnings(specs, progress.states())
           .forEach(warning -> context.events().publish(new Event.Warned(warning)));
+      records.compareCreations();
     }
     return next;
   }

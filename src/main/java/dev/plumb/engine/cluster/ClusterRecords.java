@@ -7,6 +7,7 @@ import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.module.Findings;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
 import java.util.EnumSet;
@@ -29,6 +30,25 @@ record ClusterRecords<S extends Record, T>(
     return progress.participants().stream()
         .filter(member -> !progress.isLost(member.name()))
         .toList();
+  }
+
+  /** Warns of the edits that the module cannot apply to what the hosts have. */
+  void compareCreations() {
+    for (ClusterProgress.Participant<S, T> member : reached()) {
+      T state = progress.states().get(member.name());
+      if (state != null) {
+        try {
+          context
+              .applied()
+              .compareCreations(
+                  () -> call(member),
+                  Creation.all(member.call().module(), member.call().spec(), state),
+                  context.events()::warn);
+        } catch (UnreachableException _) {
+          // The next request reports that.
+        }
+      }
+    }
   }
 
   void succeeded(Map<HostName, Outcome> outcomes) {

@@ -8,6 +8,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Redaction;
@@ -53,6 +54,10 @@ final class Declarations {
           List.of(call.environment(), others),
           call.noLog(),
           findings);
+    }
+
+    Subject with(Record other) {
+      return new Subject(module, other, footprint, context, hidden, findings);
     }
   }
 
@@ -212,6 +217,12 @@ final class Declarations {
     return kind
         + ":"
         + (!isPlain && hidden && name.contains("://") ? digests.slow(name, kind) : name);
+  }
+
+  /** Returns the name of a note's thing. It can be a whole line, with a secret in it. */
+  String key(Subject call, Creation thing) {
+    String name = call.module().name() + redaction.applyKnown(thing.identity());
+    return call.hidden() ? digests.slow(name, "made") : Digests.fast(name);
   }
 
   /** Keeps the first name readable. The others can be whole lines. */

@@ -22,6 +22,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.RunAs;
@@ -46,6 +47,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,7 @@ public final class DriftTracker {
   private final Declarations declarations;
   private final Event.RunStarted run;
   private final Map<Owner, RecordWriter> records = new ConcurrentHashMap<>();
+  private final Map<RecordWriter, CreationNotes> creations = new ConcurrentHashMap<>();
   private final Set<Object> warned = ConcurrentHashMap.newKeySet();
   private @Nullable LastApplied author;
   private volatile boolean refusesNewerWork;
@@ -111,7 +114,7 @@ public final class DriftTracker {
       return of(session, change.call(), change.state());
     }
 
-    private Declarations.Subject subject() {
+    Declarations.Subject subject() {
       return Declarations.Subject.of(call, others, findings);
     }
   }
@@ -200,6 +203,29 @@ public final class DriftTracker {
     return paths;
   }
 
+  /**
+   * Warns of the edits that a call cannot apply, because its things exist. A run that has not read
+   * the record with its first probes does not ask for it.
+   */
+  public void compareCreations(
+      Supplier<Call> probed, List<Creation> things, Consumer<Diagnostic> warn) {
+    if (things.isEmpty() || !(writes || findsLeftovers)) {
+      return;
+    }
+    Call call = probed.get();
+    RecordWriter writer = writer(call);
+    for (Creation thing : things) {
+      creations
+          .computeIfAbsent(writer, CreationNotes::new)
+          .compare(
+              call,
+              thing,
+              () -> declarations.key(call.subject(), thing),
+              new CallHistory(call, declarations, writer),
+              warn);
+    }
+  }
+
   /** Records that a call succeeded, with the state that it left and the changes that it made. */
   public void succeeded(Call call, List<Change> changes) {
     succeeded(call, changes, _ -> {});
@@ -245,6 +271,10 @@ public final class DriftTracker {
     writer(call)
         .add(changes.isEmpty() ? AppliedCall.State.KEPT : AppliedCall.State.CHANGED, declaration);
     recorded.accept(declaration);
+    CreationNotes notes = creations.get(writer(call));
+    if (notes != null) {
+      notes.succeeded(call);
+    }
   }
 
   /**

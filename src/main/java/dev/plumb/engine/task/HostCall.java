@@ -16,11 +16,13 @@ import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.DecoratedModule;
+import dev.plumb.module.Findings;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.module.internal.ChangesFacts;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.Interactive;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.ShowsVersions;
@@ -77,6 +79,10 @@ record HostCall<S extends Record, T>(
                 probed(state),
                 applied.ownership());
       }
+      applied.compareCreations(
+          () -> new DriftTracker.Call(session(), call, Map.of(), Findings.NONE),
+          Creation.all(module, call.spec(), state),
+          warnings::add);
       for (Diagnostic warning : Warns.of(module, call.spec(), state)) {
         warnings.add(
             Diagnostic.warning(

@@ -11,6 +11,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -26,7 +27,9 @@ import java.util.TreeMap;
 
 /** Maintains a pool from which Calico assigns addresses to containers on all hosts. */
 public final class CalicoIpPoolModule
-    implements ClusterModule<CalicoIpPoolSpec, PoolsState>, IndependentHosts {
+    implements ClusterModule<CalicoIpPoolSpec, PoolsState>,
+        IndependentHosts,
+        Creation.Source<CalicoIpPoolSpec, PoolsState> {
 
   @Override
   public ModuleInfo<CalicoIpPoolSpec> info() {
@@ -71,6 +74,21 @@ public final class CalicoIpPoolModule
       return new ClusterPlan.Needed<>(changes, everywhere);
     }
     return new ClusterPlan.Blocked<>(unread.getFirst(), true);
+  }
+
+  @Override
+  public List<Creation> creations(CalicoIpPoolSpec spec, PoolsState found) {
+    if (!(found instanceof PoolsState.Pools seen) || spec.state() == Presence.ABSENT) {
+      return List.of();
+    }
+    CalicoIpPoolSpec.Ipip never = CalicoIpPoolSpec.Ipip.NEVER;
+    return List.of(
+        Creation.of(
+                "IPIP is on for the whole cluster already",
+                seen.ipip(),
+                "The pool stops using the tunnel, but each host keeps its device.")
+            .identifiedBy(spec.cidr())
+            .with("ipip", spec.ipip(), never, Creation.Found.sameIf(spec.ipip() != never)));
   }
 
   private static ClusterPlan<PoolsState> planWith(

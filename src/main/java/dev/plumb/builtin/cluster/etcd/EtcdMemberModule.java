@@ -3,6 +3,7 @@ package dev.plumb.builtin.cluster.etcd;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -13,7 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Manages the membership of an etcd cluster and keeps its members healthy. */
-public final class EtcdMemberModule implements RunsDaemon<EtcdSpec, HostState> {
+public final class EtcdMemberModule
+    implements RunsDaemon<EtcdSpec, HostState>, Creation.Source<EtcdSpec, HostState> {
 
   @Override
   public ModuleInfo<EtcdSpec> info() {
@@ -34,6 +36,18 @@ public final class EtcdMemberModule implements RunsDaemon<EtcdSpec, HostState> {
   public ClusterPlan<HostState> plan(
       Map<HostName, EtcdSpec> specs, Map<HostName, HostState> states) {
     return TlsTransition.plan(new ClusterView(specs, states));
+  }
+
+  @Override
+  public List<Creation> creations(EtcdSpec spec, HostState found) {
+    return List.of(
+        Creation.of(
+                "The member has its data already",
+                !(found.data() instanceof HostState.Data.None),
+                "The cluster keeps the ID that its first token gave it.")
+            .identifiedBy(spec.dataDir())
+            .with("token", spec.token(), "", Creation.Found.UNKNOWN)
+            .onlyIfWitnessed());
   }
 
   @Override

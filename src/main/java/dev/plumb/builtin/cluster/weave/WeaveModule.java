@@ -16,6 +16,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import java.util.ArrayList;
@@ -25,7 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Runs Weave's router on a host, connected to the declared peers. */
-public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
+public final class WeaveModule
+    implements TaskModule<WeaveSpec, WeaveState>, Creation.Source<WeaveSpec, WeaveState> {
 
   @Override
   public ModuleInfo<WeaveSpec> info() {
@@ -85,6 +87,18 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
       case Router router ->
           absent ? planAbsent(router.active(), reset(spec, "running")) : planRunning(spec, router);
     };
+  }
+
+  @Override
+  public List<Creation> creations(WeaveSpec spec, WeaveState found) {
+    return found instanceof Router router && spec.state() == Presence.PRESENT
+        ? List.of(
+            Creation.of(
+                    "The host has its address already",
+                    router.exposed(),
+                    "To remove it, run \"weave hide\".")
+                .with("expose", spec.expose(), Creation.Found.of(spec.expose())))
+        : List.of();
   }
 
   private static Plan<WeaveState> planLaunch(WeaveSpec spec, String before, List<Step> steps) {

@@ -53,7 +53,10 @@ record WeaveSpec(
         Optional<Integer> initPeerCount,
     @Arg(doc = "Networks in which packets are not encrypted.", example = "[192.168.199.0/24]")
         List<String> trustedSubnets,
-    @Arg(doc = "Whether the host itself gets an address in the container network.") boolean expose,
+    @Arg(
+            doc =
+                "Whether the host itself gets an address in the container network. It keeps an address that it has; that edit gets a warning.")
+        boolean expose,
     @Arg(
             doc = "The path of the program weave on the host.",
             example = "/usr/local/bin/weave",

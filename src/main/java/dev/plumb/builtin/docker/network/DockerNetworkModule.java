@@ -12,6 +12,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
@@ -25,13 +26,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Maintains a docker network: created once if hosts share it through a swarm or a cluster store, or
  * on each host if it is local.
  */
 public final class DockerNetworkModule
-    implements BlockedByHosts<NetworkSpec, NetworkState>, Observes<NetworkSpec>, IndependentHosts {
+    implements BlockedByHosts<NetworkSpec, NetworkState>,
+        Observes<NetworkSpec>,
+        IndependentHosts,
+        Creation.Source<NetworkSpec, NetworkState> {
 
   @Override
   public ModuleInfo<NetworkSpec> info() {
@@ -92,6 +97,41 @@ public final class DockerNetworkModule
           false);
     }
     return combine(planByNetwork(specs, states), states);
+  }
+
+  @Override
+  public List<Creation> creations(NetworkSpec spec, NetworkState found) {
+    String scope = found.network() instanceof Existing is ? is.scope() : "";
+    return List.of(
+        Creation.of(
+                "The network %s exists already".formatted(spec.name()),
+                !scope.isEmpty(),
+                "To create it anew, apply the task once with \"state: absent\".")
+            .with(
+                "scope",
+                spec.scope(),
+                Creation.Found.sameIf(spec.scope().equals(Optional.of(scope))))
+            .with("ingress", spec.ingress(), Creation.Found.UNKNOWN)
+            .with("config_only", spec.configOnly(), Creation.Found.UNKNOWN)
+            .with("config_from", spec.configFrom(), Creation.Found.UNKNOWN)
+            .with("enable_ipv4", spec.enableIpv4(), Creation.Found.UNKNOWN)
+            .with("labels", spec.labels(), entries(spec, found, spec.labels(), Existing::labels))
+            .with(
+                "driver_options",
+                spec.driverOptions(),
+                entries(spec, found, spec.driverOptions(), Existing::options)));
+  }
+
+  /** The plan sees each difference of a mapping but an entry that the task has lost. */
+  private static Creation.Found entries(
+      NetworkSpec spec,
+      NetworkState found,
+      Optional<Map<String, String>> declared,
+      Function<Existing, Map<String, String>> actual) {
+    return Creation.Found.sameIf(
+        found.network() instanceof Existing is
+            && (!NetworkDrift.of(spec, is).isEmpty()
+                || declared.equals(Optional.of(actual.apply(is)))));
   }
 
   /** Plans each independent network: by name, and for local networks by host. */

@@ -31,7 +31,8 @@ record NetworkSpec(
             example = "overlay")
         Optional<String> driver,
     @Arg(
-            doc = "Options of the driver. Default: not checked.",
+            doc =
+                "Options of the driver. Default: not checked. An entry that the task no longer has stays; that edit gets a warning.",
             example = "{com.docker.network.bridge.name: br1}")
         Optional<Map<String, String>> driverOptions,
     @Arg(
@@ -56,7 +57,10 @@ record NetworkSpec(
         Optional<Boolean> attachable,
     @Arg(doc = "Whether it also has IPv6. Default: not checked.", example = "true")
         Optional<Boolean> enableIpv6,
-    @Arg(doc = "Labels. Default: not checked.", example = "{team: net}")
+    @Arg(
+            doc =
+                "Labels. Default: not checked. An entry that the task no longer has stays; that edit gets a warning.",
+            example = "{team: net}")
         Optional<Map<String, String>> labels,
     @Arg(
             doc =
@@ -65,19 +69,30 @@ record NetworkSpec(
             ansibleDefault = "true")
         boolean allowRecreate,
     @Canonical.Added
-        @Arg(doc = "local, global or swarm; only for a new network.", example = "swarm")
+        @Arg(
+            doc = "local, global or swarm; only for a new network. An edit gets a warning.",
+            example = "swarm")
         Optional<String> scope,
-    @Canonical.Added @Arg(doc = "Whether it is the swarm's routing mesh; only for a new network.")
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Whether it is the swarm's routing mesh; only for a new network. An edit gets a warning.")
         boolean ingress,
     @Canonical.Added
-        @Arg(doc = "Whether it is only a configuration for others; only for a new network.")
+        @Arg(
+            doc =
+                "Whether it is only a configuration for others; only for a new network. An edit gets a warning.")
         boolean configOnly,
     @Canonical.Added
-        @Arg(doc = "The network with its configuration; only for a new network.", example = "base")
+        @Arg(
+            doc =
+                "The network with its configuration; only for a new network. An edit gets a warning.",
+            example = "base")
         Optional<String> configFrom,
     @Canonical.Added
         @Arg(
-            doc = "Whether it has IPv4; only for a new network, and since docker 28.",
+            doc =
+                "Whether it has IPv4; only for a new network, and since docker 28. An edit gets a warning.",
             example = "false")
         Optional<Boolean> enableIpv4,
     @Canonical.Added

@@ -12,6 +12,7 @@ import dev.plumb.host.text.JsonView;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -30,7 +31,9 @@ import java.util.stream.Stream;
 
 /** Manages the nodes of a docker swarm. */
 public final class DockerSwarmModule
-    implements BlockedByHosts<SwarmSpec, SwarmState>, IndependentHosts {
+    implements BlockedByHosts<SwarmSpec, SwarmState>,
+        IndependentHosts,
+        Creation.Source<SwarmSpec, SwarmState> {
 
   @Override
   public ModuleInfo<SwarmSpec> info() {
@@ -79,6 +82,25 @@ public final class DockerSwarmModule
     return new SeparateSwarms(specs, states)
         .plan(DockerSwarmModule::planOne)
         .orElseGet(() -> planOne(specs, states));
+  }
+
+  @Override
+  public List<Creation> creations(SwarmSpec spec, SwarmState found) {
+    if (spec.state() == SwarmSpec.State.ABSENT
+        || !(found instanceof SwarmState.Member || found instanceof SwarmState.Outside)) {
+      return List.of();
+    }
+    Creation.Found unknown = Creation.Found.UNKNOWN;
+    boolean exists = found instanceof SwarmState.Member;
+    return List.of(
+        Creation.of("The host is in the swarm already", exists, "It must leave and join again.")
+            .with("advertise_addr", spec.advertiseAddr(), unknown)
+            .with("listen_addr", spec.listenAddr(), "0.0.0.0:2377", unknown)
+            .with("data_path_addr", spec.dataPathAddr(), unknown),
+        Creation.of("The swarm exists already", exists, "Only a new swarm takes the value.")
+            .with("data_path_port", spec.dataPathPort(), unknown)
+            .with("default_addr_pool", spec.defaultAddrPool(), List.of(), unknown)
+            .with("subnet_size", spec.subnetSize(), unknown));
   }
 
   private static ClusterPlan<SwarmState> planOne(

@@ -5,6 +5,7 @@ import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
@@ -34,27 +35,35 @@ record SwarmSpec(
             doc =
                 "The address or interface at which other nodes reach this one, optionally with a"
                     + " port. Used only when the host founds or joins the swarm. Default: chosen"
-                    + " by docker.",
+                    + " by docker. An edit gets a warning.",
             example = "192.168.199.108")
         Optional<String> advertiseAddr,
     @Arg(
-            doc = "Where a manager listens. Used only when the host founds or joins the swarm.",
+            doc =
+                "Where a manager listens. Used only when the host founds or joins the swarm. An edit gets a warning.",
             example = "192.168.199.108:2377",
             defaultValue = "0.0.0.0:2377")
         String listenAddr,
     @Arg(
             doc =
                 "The address or interface for the traffic of containers. Used only when the host"
-                    + " founds or joins the swarm. Default: advertise_addr.",
+                    + " founds or joins the swarm. Default: advertise_addr. An edit gets a warning.",
             example = "eth1")
         Optional<String> dataPathAddr,
-    @Arg(doc = "The UDP port of overlay networks in a new swarm. Default: 4789.", example = "9789")
+    @Arg(
+            doc = "The UDP port of overlay networks in a new swarm. Default: 4789." + Creation.DOC,
+            example = "9789")
         Optional<Integer> dataPathPort,
     @Arg(
-            doc = "The addresses of overlay networks in a new swarm. Default: 10.0.0.0/8.",
+            doc =
+                "The addresses of overlay networks in a new swarm. Default: 10.0.0.0/8."
+                    + Creation.DOC,
             example = "[10.20.0.0/16]")
         List<String> defaultAddrPool,
-    @Arg(doc = "The prefix length of networks from default_addr_pool. Default: 24.", example = "26")
+    @Arg(
+            doc =
+                "The prefix length of networks from default_addr_pool. Default: 24." + Creation.DOC,
+            example = "26")
         Optional<Integer> subnetSize,
     @Arg(
             doc =

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.file.line;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
@@ -14,6 +16,8 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.Restorer;
 import dev.plumb.restore.Reversible;
@@ -33,7 +37,9 @@ import java.util.regex.Matcher;
 public final class BlockInFileModule
     implements TextFileModule<BlockInFileModule.Spec>,
         Reversible<BlockInFileModule.Spec, EditedFile>,
-        Restorer {
+        Restorer,
+        Creation.Source<BlockInFileModule.Spec, EditedFile>,
+        Warns<BlockInFileModule.Spec, EditedFile> {
 
   record Spec(
       @Arg(
@@ -62,13 +68,15 @@ public final class BlockInFileModule
       @Arg(
               doc =
                   "A new block goes after the last line that this expression finds, or to the end"
-                      + " of the file: EOF. With (?m), it may match several lines.",
+                      + " of the file: EOF. With (?m), it may match several lines."
+                      + Creation.DOC,
               example = "'^127'")
           Optional<LinePattern> insertafter,
       @Arg(
               doc =
                   "A new block goes before the last line that this expression finds, or to the"
-                      + " beginning of the file: BOF.",
+                      + " beginning of the file: BOF."
+                      + Creation.DOC,
               example = "BOF")
           Optional<LinePattern> insertbefore,
       @Arg(doc = "Whether to create a missing file and its directory.") boolean create,
@@ -179,6 +187,47 @@ public final class BlockInFileModule
               .toList());
     }
     return String.join("", lines);
+  }
+
+  @Override
+  public List<Diagnostic> warnings(Spec spec, EditedFile found) {
+    List<String> lines = text(spec, found.text()).lines().toList();
+    return spec.state() == Presence.PRESENT
+            && !spec.block().orElse("").isEmpty()
+            && lines.contains(spec.marker().replace("{mark}", spec.markerBegin()))
+            && !lines.contains(spec.marker().replace("{mark}", spec.markerEnd()))
+        ? List.of(
+            Diagnostic.warning(
+                "Block has no end",
+                Place.NONE,
+                "%s has the first marker but not the second, as after an edit of \"marker_end\". The task adds a new block, and the former lines stay. Remove them."
+                    .formatted(spec.path())))
+        : List.of();
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, EditedFile found) {
+    if (spec.state() == Presence.ABSENT || spec.insertafter().or(spec::insertbefore).isEmpty()) {
+      return List.of();
+    }
+    String begin = spec.marker().replace("{mark}", spec.markerBegin());
+    List<String> lines = new ArrayList<>(LineEdit.split(text(spec, found.text())));
+    int first = last(lines, begin::equals);
+    int last = last(lines, spec.marker().replace("{mark}", spec.markerEnd())::equals);
+    boolean exists = first >= 0 && last > first;
+    if (exists) {
+      lines.subList(first, last + 1).clear();
+    }
+    Creation.Found place =
+        Creation.Found.sameIf(exists && place(spec, String.join("", lines), lines) == first);
+    return List.of(
+        Creation.of(
+                "%s has the block already".formatted(spec.path()),
+                exists,
+                "To move the block, apply the task once with \"state: absent\".")
+            .identifiedBy(begin)
+            .with("insertafter", spec.insertafter(), place)
+            .with("insertbefore", spec.insertbefore(), place));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.plumb.builtin.file.line;
 
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +23,49 @@ record IniEdit(IniFileModule.Spec spec) {
   String apply(String text) {
     boolean crlf = text.contains("\r\n") && text.replace("\r\n", "").indexOf('\n') < 0;
     return crlf ? edited(text.replace("\r\n", "\n")).replace("\n", "\r\n") : edited(text);
+  }
+
+  /** Returns what only a new line of the option follows: its place, and the order of values. */
+  List<Creation> creations(String text) {
+    List<String> before = ofOption(text);
+    Creation option =
+        Creation.of(
+                "%s has the option %s already".formatted(spec.path(), spec.option().orElseThrow()),
+                !before.isEmpty(),
+                "Its lines keep their places. To write them anew, apply the task once with \"state: absent\".")
+            .identifiedBy(spec.section())
+            .with(
+                "modify_inactive_option",
+                spec.modifyInactiveOption(),
+                true,
+                Creation.Found.UNKNOWN);
+    if (spec.wanted().size() < 2) {
+      return List.of(option);
+    }
+    List<String> after = new ArrayList<>(ofOption(apply(text)));
+    after.retainAll(spec.wanted());
+    return List.of(
+        option.with(
+            "values",
+            spec.values(),
+            List.of(),
+            Creation.Found.sameIf(after.equals(spec.wanted()))));
+  }
+
+  /** Returns the values of the option in its section. */
+  private List<String> ofOption(String text) {
+    List<String> lines = LineEdit.split(text);
+    int from = start(lines);
+    List<String> values = new ArrayList<>();
+    for (int i = from, to = from < 0 ? from : nextSection(lines, from); i < to; i++) {
+      Matcher found = OPTION.matcher(line(lines, i));
+      if (found.matches()
+          && found.group(1).isEmpty()
+          && found.group(2).equals(spec.option().orElseThrow())) {
+        values.add(Objects.requireNonNullElse(found.group(3), ""));
+      }
+    }
+    return values;
   }
 
   private String edited(String text) {

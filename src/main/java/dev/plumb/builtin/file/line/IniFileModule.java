@@ -1,6 +1,7 @@
 package dev.plumb.builtin.file.line;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -12,13 +13,15 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.List;
 import java.util.Optional;
 
 /** Manages an option or a section of an INI file. */
-public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
+public final class IniFileModule
+    implements TextFileModule<IniFileModule.Spec>, Creation.Source<IniFileModule.Spec, EditedFile> {
 
   record Spec(
       @Arg(doc = "The file to edit.", example = "/etc/php/php.ini", aliases = "dest")
@@ -39,7 +42,7 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
       @Arg(
               doc =
                   "Several values of the option, one on each line; exclusive decides about other"
-                      + " lines with the option.",
+                      + " lines with the option. Lines that are there keep their order; such an edit gets a warning.",
               example = "[a, b]")
           List<String> values,
       @Arg(
@@ -56,7 +59,7 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
       @Arg(doc = "Whether a line that differs only in these spaces is left as it is.")
           boolean ignoreSpaces,
       @Arg(
-              doc = "Whether a line where the option is commented out is replaced.",
+              doc = "Whether a line where the option is commented out is replaced." + Creation.DOC,
               defaultValue = "true")
           boolean modifyInactiveOption,
       @Arg(doc = "Whether to create a missing file and its directory.", defaultValue = "true")
@@ -150,6 +153,13 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
   @Override
   public String edit(Spec spec, String text) {
     return new IniEdit(spec).apply(text);
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, EditedFile found) {
+    return spec.state() == Presence.PRESENT && spec.option().isPresent()
+        ? new IniEdit(spec).creations(text(spec, found.text()))
+        : List.of();
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.plumb.builtin.file.line;
 
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
+import dev.plumb.value.Canonical;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +15,66 @@ record LineEdit(LineInFileSpec spec) {
   String apply(String text) {
     List<String> lines = split(text);
     return String.join("", spec.state() == Presence.PRESENT ? present(lines) : absent(lines));
+  }
+
+  /**
+   * Returns what the task does only once: the place of a line, and a replacement that ends its
+   * match.
+   */
+  List<Creation> creations(String text) {
+    String wanted = spec.line().orElseThrow();
+    boolean isPlaced = spec.insertafter().isPresent() || spec.insertbefore().isPresent();
+    boolean hasPattern = spec.regexp().isPresent() || spec.searchString().isPresent();
+    if (!isPlaced && !hasPattern) {
+      return List.of();
+    }
+    List<String> lines = split(text);
+    int own = indexOf(lines, List.of(wanted));
+    int found = index(lines, line -> spec.matches(searched(line)));
+    List<Creation> all = new ArrayList<>();
+    if (isPlaced && !spec.backrefs()) {
+      all.add(placement(lines, own, found));
+    }
+    if (own >= 0 && found >= 0 && !withoutEnding(lines.get(found)).equals(wanted)) {
+      all.add(
+          Creation.of(
+                  "%s has the line in another place already".formatted(spec.path()),
+                  true,
+                  "That line stays, and the file will have it twice.")
+              .identifiedBy(wanted)
+              .with("regexp", spec.regexp(), Creation.Found.DIFFERENT)
+              .with("search_string", spec.searchString(), Creation.Found.DIFFERENT));
+    }
+    List<String> after = present(lines);
+    if (hasPattern && index(after, line -> spec.matches(searched(line))) < 0) {
+      all.add(
+          Creation.of(
+                  "The task has replaced its line of %s already, and finds it no more"
+                      .formatted(spec.path()),
+                  found < 0,
+                  "The former line stays. Let \"regexp\" match that line too.")
+              .identifiedBy(Canonical.text(List.of(spec.regexp(), spec.searchString())))
+              .with("line", spec.line(), Creation.Found.sameIf(own >= 0))
+              .onlyIfWitnessed());
+    }
+    return all;
+  }
+
+  private Creation placement(List<String> lines, int own, int found) {
+    int at = found >= 0 ? found : own;
+    List<String> others = new ArrayList<>(lines);
+    if (at >= 0) {
+      others.remove(at);
+    }
+    Creation.Found place = Creation.Found.sameIf(place(others) == at);
+    return Creation.of(
+            "%s has the line already".formatted(spec.path()),
+            at >= 0,
+            "To move the line, apply the task once with \"state: absent\".")
+        .identifiedBy(spec.line().orElseThrow())
+        .with("insertafter", spec.insertafter(), place)
+        .with("insertbefore", spec.insertbefore(), place)
+        .with("firstmatch", spec.firstmatch(), place);
   }
 
   private List<String> absent(List<String> lines) {

@@ -6,6 +6,7 @@ import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.Restorer;
@@ -19,7 +20,10 @@ import java.util.Optional;
 
 /** Manages a line in a text file. */
 public final class LineInFileModule
-    implements TextFileModule<LineInFileSpec>, Reversible<LineInFileSpec, EditedFile>, Restorer {
+    implements TextFileModule<LineInFileSpec>,
+        Reversible<LineInFileSpec, EditedFile>,
+        Restorer,
+        Creation.Source<LineInFileSpec, EditedFile> {
 
   @Override
   public ModuleInfo<LineInFileSpec> info() {
@@ -56,6 +60,13 @@ public final class LineInFileModule
   @Override
   public String edit(LineInFileSpec spec, String text) {
     return new LineEdit(spec).apply(text);
+  }
+
+  @Override
+  public List<Creation> creations(LineInFileSpec spec, EditedFile found) {
+    return spec.state() == Presence.PRESENT
+        ? new LineEdit(spec).creations(text(spec, found.text()))
+        : List.of();
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
@@ -24,7 +25,8 @@ record LineInFileSpec(
             aliases = {"dest", "destfile", "name"})
         RemotePath path,
     @Arg(
-            doc = "The line, without its end. Needed for state present.",
+            doc =
+                "The line, without its end. Needed for state present. If regexp does not find the former line, that stays, and an edit gets a warning.",
             example = "ETCD_ENABLE_V2=true",
             aliases = "value")
         Optional<String> line,
@@ -32,24 +34,29 @@ record LineInFileSpec(
             doc =
                 "A regular expression, as Python reads it. For state"
                     + " present the last line that it finds is replaced; for state absent every"
-                    + " line that it finds is removed.",
+                    + " line that it finds is removed. If the line would then be there twice, an edit gets a warning.",
             example = "'^ETCD_ENABLE_V2='",
             aliases = "regex")
         Optional<LinePattern> regexp,
-    @Arg(doc = "A string in place of regexp, found as it is.", example = "ETCD_ENABLE_V2=")
+    @Arg(
+            doc =
+                "A string in place of regexp, found as it is. If the line would then be there twice, an edit gets a warning.",
+            example = "ETCD_ENABLE_V2=")
         Optional<String> searchString,
     @Arg(doc = "Whether the line must exist.", example = "absent", defaultValue = "present")
         Presence state,
     @Arg(
             doc =
                 "A new line goes after the last line that this expression finds, or to the end of"
-                    + " the file: EOF.",
+                    + " the file: EOF."
+                    + Creation.DOC,
             example = "'^# etcd'")
         Optional<LinePattern> insertafter,
     @Arg(
             doc =
                 "A new line goes before the last line that this expression finds, or to the"
-                    + " beginning of the file: BOF.",
+                    + " beginning of the file: BOF."
+                    + Creation.DOC,
             example = "BOF")
         Optional<LinePattern> insertbefore,
     @Arg(
@@ -57,7 +64,10 @@ record LineInFileSpec(
                 "Whether \\1 and \\g<name> in the line stand for groups of regexp. Nothing is"
                     + " inserted when regexp finds no line.")
         boolean backrefs,
-    @Arg(doc = "Whether the first line found counts, and not the last.") boolean firstmatch,
+    @Arg(
+            doc =
+                "Whether the first line found counts, and not the last. A line that is there does not move; an edit gets a warning.")
+        boolean firstmatch,
     @Arg(doc = "Whether to create a missing file and its directory.") boolean create,
     @Canonical.Added
         @Arg(

@@ -14,6 +14,7 @@ import dev.plumb.host.text.TextEncoding;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.PythonPattern;
@@ -25,7 +26,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 
 /** Replaces everything that an expression matches in a text file. */
-public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
+public final class ReplaceModule
+    implements TextFileModule<ReplaceModule.Spec>, Creation.Source<ReplaceModule.Spec, EditedFile> {
 
   record Spec(
       @Arg(
@@ -43,7 +45,7 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
       @Arg(
               doc =
                   "The text that replaces each match; \\1 and \\g<name> stand for groups. Default:"
-                      + " nothing, which removes the matches.",
+                      + " nothing, which removes the matches. If regexp does not find the former replacement, that stays, and an edit gets a warning.",
               example = "Port 22")
           Optional<String> replace,
       @Arg(
@@ -59,7 +61,7 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
       @Canonical.Added
           @Arg(
               doc =
-                  "The encoding of the file. Default: utf-8, or UTF-16 after its byte order mark.",
+                  "The encoding of the file. Default: utf-8, or UTF-16 after its byte order mark. If regexp does not find the former replacement, that stays, and an edit gets a warning.",
               example = "iso-8859-1")
           Optional<TextEncoding> encoding,
       Permissions access,
@@ -116,6 +118,30 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
   @Override
   public String edit(Spec spec, String text) {
     return PythonPattern.search(() -> replaced(spec, text, spec.replace().orElse("")));
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, EditedFile found) {
+    String text = text(spec, found.text());
+    // A task that finds its own result applies each edit.
+    if (finds(spec, text) && finds(spec, edit(spec, text))) {
+      return List.of();
+    }
+    return List.of(
+        Creation.of(
+                "The task has made its replacements in %s already, and finds them no more"
+                    .formatted(spec.path()),
+                !finds(spec, text),
+                "Let \"regexp\" match the former replacement too.")
+            .identifiedBy(Canonical.text(List.of(spec.regexp(), spec.after(), spec.before())))
+            .with("replace", spec.replace(), Creation.Found.UNKNOWN)
+            .with("encoding", spec.encoding(), Creation.Found.UNKNOWN)
+            .onlyIfWitnessed());
+  }
+
+  private static boolean finds(Spec spec, String text) {
+    return PythonPattern.search(
+        () -> section(spec, text).filter(part -> part.in(text).find()).isPresent());
   }
 
   private static String replaced(Spec spec, String text, String replacement) {

@@ -12,6 +12,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.StatedEffects;
@@ -34,10 +35,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Manages packages of Python with pip, also in a virtual environment. */
-public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
+public final class PipModule
+    implements TaskModule<PipModule.Spec, PipState>, Creation.Source<PipModule.Spec, PipState> {
 
   /** The wanted state. */
   enum State {
@@ -64,19 +67,28 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
               ansibleRelativeTo = "chdir")
           Optional<RemotePath> virtualenv,
       @Arg(
-              doc = "The program that creates it. Default: virtualenv, or else python3 -m venv.",
+              doc =
+                  "The program that creates it. Default: virtualenv, or else python3 -m venv."
+                      + Creation.DOC,
               example = "python3.11 -m venv")
           Optional<String> virtualenvCommand,
-      @Arg(doc = "The Python for a new environment.", example = "python3.11")
+      @Arg(doc = "The Python for a new environment." + Creation.DOC, example = "python3.11")
           Optional<String> virtualenvPython,
-      @Arg(doc = "Whether a new environment sees the packages of the system.")
+      @Arg(doc = "Whether a new environment sees the packages of the system." + Creation.DOC)
           boolean virtualenvSitePackages,
       @Arg(doc = "The pip program, instead of pip3 or the pip of virtualenv.", example = "pip3.11")
           Optional<String> executable,
-      @Arg(doc = "Further options for pip install.", example = "--break-system-packages")
+      @Arg(
+              doc =
+                  "Further options for pip install. It acts only at an installation; an edit gets a warning.",
+              example = "--break-system-packages")
           Optional<String> extraArgs,
       @Arg(doc = "Whether to install a directory or repository for editing.") boolean editable,
-      @Arg(doc = "The umask for new files.", example = "'0022'") Optional<FileMode> umask,
+      @Arg(
+              doc =
+                  "The umask for new files. It acts only at an installation; an edit gets a warning.",
+              example = "'0022'")
+          Optional<FileMode> umask,
       @Arg(doc = "The working directory.", example = "/srv/app", from = Arg.Source.HOST_PATH)
           Optional<String> chdir,
       @Canonical.Added @Arg(doc = "Whether pip can change a Python that the distribution manages.")
@@ -148,6 +160,11 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
 
   /** Downloads and compilers take long; the timeout only ends what hangs. */
   private static final Duration LIMIT = Duration.ofMinutes(30);
+
+  /** The options that decide how pip reaches a package, and not what it installs. */
+  private static final Pattern STEERING =
+      Pattern.compile(
+          "(?<!\\S)((-i|--(extra-)?index-url|--trusted-host|--proxy|--cert|--timeout|--retries)[\\s=]+\\S+|--no-cache-dir|--break-system-packages|--quiet|-q+|-v+)(\\s+|$)");
 
   private static final ShellScript CREATE = ShellScript.of(PipModule.class, "pip-create.sh");
 
@@ -309,6 +326,41 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
                 found.conditionalsMet().map(_ -> true),
                 found.included()))
         : new Plan.Action<>(changes, Plan.CheckVerdict.dueIf(differs));
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, PipState found) {
+    if (spec.state() == State.ABSENT) {
+      return List.of();
+    }
+    // A token in the address of an index can differ in each run.
+    Optional<String> options =
+        spec.extraArgs()
+            .map(words -> STEERING.matcher(words).replaceAll("").strip())
+            .filter(words -> !words.isEmpty());
+    List<Creation> all = new ArrayList<>();
+    all.add(
+        Creation.of(
+                "The packages are installed already",
+                plan(spec, found) instanceof Plan.InSync,
+                "To install them anew, apply the task once with \"state: forcereinstall\".")
+            .identifiedBy(List.of(spec.pip(), spec.packages(), spec.requirements()))
+            .with("extra_args", options, Creation.Found.UNKNOWN)
+            .with("umask", spec.umask(), Creation.Found.UNKNOWN));
+    if (spec.virtualenv().isPresent()) {
+      all.add(
+          Creation.of(
+                  "The virtual environment %s exists already".formatted(spec.virtualenv().get()),
+                  found.hasPip(),
+                  "To create it anew, remove it, or set another \"virtualenv\".")
+              .with("virtualenv_command", spec.virtualenvCommand(), Creation.Found.UNKNOWN)
+              .with("virtualenv_python", spec.virtualenvPython(), Creation.Found.UNKNOWN)
+              .with(
+                  "virtualenv_site_packages",
+                  spec.virtualenvSitePackages(),
+                  Creation.Found.UNKNOWN));
+    }
+    return all;
   }
 
   private static Step create(Spec spec) {

@@ -3,6 +3,7 @@ package dev.plumb.builtin.cluster.etcd.tls;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.ChangeWords;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.RemotePath;
@@ -37,7 +38,10 @@ record CertificatesSpec(
         RemotePath dataDir,
     @Arg(doc = "The owner of the member's key.", example = "etcd", defaultValue = "etcd")
         UserName user,
-    @Arg(doc = "How many days a new certificate is valid.", example = "730", defaultValue = "730")
+    @Arg(
+            doc = "How many days a new certificate is valid." + Creation.DOC,
+            example = "730",
+            defaultValue = "730")
         int days,
     @Arg(
             doc = "How many days before its end a certificate is renewed.",

@@ -6,6 +6,7 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -15,7 +16,9 @@ import java.util.stream.Stream;
 
 /** Keeps the CA of an etcd cluster on its members' hosts, and issues certificates from it. */
 public final class EtcdCertificatesModule
-    implements ClusterModule<CertificatesSpec, HostCertificates>, Observes<CertificatesSpec> {
+    implements ClusterModule<CertificatesSpec, HostCertificates>,
+        Observes<CertificatesSpec>,
+        Creation.Source<CertificatesSpec, HostCertificates> {
 
   @Override
   public ModuleInfo<CertificatesSpec> info() {
@@ -35,6 +38,16 @@ public final class EtcdCertificatesModule
   public ClusterPlan<HostCertificates> plan(
       Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
     return new CertificatesPlanner(specs, states).plan();
+  }
+
+  @Override
+  public List<Creation> creations(CertificatesSpec spec, HostCertificates found) {
+    return List.of(
+        Creation.of(
+                "The certificates in %s exist already".formatted(spec.directory()),
+                found.ca().isPresent() && found.faults().isEmpty(),
+                "It applies to their renewal.")
+            .with("days", spec.days(), 730, Creation.Found.UNKNOWN));
   }
 
   @Override

@@ -1,0 +1,139 @@
+package dev.plumb.engine.drift;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.module.internal.Creation;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Finds the edits of arguments that act only at creation, by the notes in one record. A note is an
+ * entry of its own, which an older plumb keeps and ignores. It has two digests for each argument:
+ * of the value with which the thing was made, and of the one that was last declared. A task that
+ * sets none of these arguments leaves no note. Thread-safe.
+ */
+final class CreationNotes {
+
+  /** Short, so that a passphrase cannot be found by its digest. A collision hides one warning. */
+  private static final int LENGTH = 4;
+
+  /** Stands for the value of a thing that was made without the argument. */
+  private static final String OMITTED = "-".repeat(LENGTH);
+
+  private final RecordWriter writer;
+  private final Set<String> things = new HashSet<>();
+
+  /** The notes of each spec, until its call has succeeded. */
+  private final Map<Record, List<Runnable>> pending = new IdentityHashMap<>();
+
+  CreationNotes(RecordWriter writer) {
+    this.writer = writer;
+  }
+
+  /**
+   * Compares a call with the note of its thing.
+   *
+   * @param key returns the thing's name in the record
+   */
+  synchronized void compare(
+      DriftTracker.Call call,
+      Creation thing,
+      Supplier<String> key,
+      CallHistory history,
+      Consumer<Diagnostic> warn) {
+    Task task = call.call().instance().task();
+    // On a new host, the first call makes the thing: the others are no edits of it.
+    boolean isWitnessed = thing.needsWitness() && !thing.exists();
+    if (!things.add(task.module() + thing.identity())
+        || !(isWitnessed || thing.arguments().stream().anyMatch(each -> isNamed(each, task)))) {
+      return;
+    }
+    Declaration note = note(key.get());
+    ApplyHistory record = writer.stored().record();
+    Optional<AppliedCall> last = record.lastOfThing(note);
+    Map<String, String> stored = last.map(old -> old.declaration().found()).orElse(Map.of());
+    List<Creation.Argument> set =
+        thing.arguments().stream().filter(Creation.Argument::isSet).toList();
+    if (last.isEmpty() && !isWitnessed && (set.isEmpty() || thing.needsWitness())) {
+      return;
+    }
+    boolean isAdded = last.isEmpty() && thing.exists() && history.hasAdded(set);
+    Map<String, String> digests = new TreeMap<>();
+    List<String> edited = new ArrayList<>();
+    for (Creation.Argument argument : thing.arguments()) {
+      String now = digest(argument);
+      boolean differs = argument.found() == Creation.Found.DIFFERENT;
+      String before =
+          last.isPresent() || isAdded || (differs && thing.exists() && history.isSuccessor())
+              ? stored.getOrDefault(argument.name(), OMITTED + OMITTED)
+              : now + now;
+      String made =
+          !thing.exists() || argument.found() == Creation.Found.SAME
+              ? now
+              : before.substring(0, LENGTH);
+      // Unless the host shows the value, nothing would end the warning after a repair by hand.
+      if (!made.equals(now) && (differs || !before.endsWith(now)) && isNamed(argument, task)) {
+        edited.add(argument.name());
+      }
+      if (!(made + now).equals(OMITTED + OMITTED)) {
+        digests.put(argument.name(), made + now);
+      }
+    }
+    if (!edited.isEmpty()) {
+      warn.accept(warning(call, thing, edited));
+    }
+    if (last.isEmpty() || !digests.equals(stored)) {
+      pending
+          .computeIfAbsent(call.call().spec(), _ -> new ArrayList<>())
+          .add(() -> writer.add(AppliedCall.State.CHANGED, note.withFound(digests)));
+    }
+  }
+
+  /** Adds the notes of a call that has succeeded to the next write. */
+  synchronized void succeeded(DriftTracker.Call call) {
+    List<Runnable> notes = pending.remove(call.call().spec());
+    if (notes != null) {
+      notes.forEach(Runnable::run);
+    }
+  }
+
+  /** An omitted argument declares nothing, but a written default does. */
+  private static boolean isNamed(Creation.Argument argument, Task task) {
+    return argument.isSet()
+        || (!argument.value().equals(Optional.empty())
+            && task.args() instanceof Value.Entries written
+            && written.get(argument.name()).isPresent());
+  }
+
+  private static String digest(Creation.Argument argument) {
+    return argument.isSet()
+        ? Digests.fast(Canonical.text(argument.value())).substring(0, LENGTH)
+        : OMITTED;
+  }
+
+  private static Declaration note(String key) {
+    return new Declaration(
+        "c" + key, List.of(new Claim("made:" + key, "", "", Claim.Extent.EXACT)), Map.of());
+  }
+
+  private static Diagnostic warning(DriftTracker.Call call, Creation thing, List<String> edited) {
+    return Diagnostic.warning(
+        "Edit not applied",
+        call.call().instance().task().location().module(),
+        "%s, so the edit of \"%s\" has no effect. %s"
+            .formatted(
+                call.call().noLog() ? "The task has acted before" : thing.fact(),
+                String.join("\" and \"", edited),
+                thing.remedy()));
+  }
+}
