@@ -41,7 +41,11 @@ final class HarnessArgs<S extends Record> {
   }
 
   S read(String yaml) {
-    return reader.read(placed(TestValues.yaml(yaml)), place, context());
+    return read(TestValues.yaml(yaml));
+  }
+
+  S read(Value arguments) {
+    return reader.read(placed(arguments), place, context());
   }
 
   /** Nested arguments have the language of their own place. */

@@ -20,7 +20,7 @@ public final class TestValues {
     return value(new Yaml(new SafeConstructor(new LoaderOptions())).load(text));
   }
 
-  private static Value value(@Nullable Object loaded) {
+  static Value value(@Nullable Object loaded) {
     return switch (loaded) {
       case null -> Value.nothing();
       case Boolean truth -> Value.bool(truth);

@@ -7,6 +7,7 @@ import dev.plumb.builtin.cluster.calico.PoolsState.Pool;
 import dev.plumb.builtin.cluster.calico.PoolsState.Pools;
 import dev.plumb.builtin.cluster.calico.PoolsState.Unavailable;
 import dev.plumb.module.ClusterHarness;
+import dev.plumb.module.Edits;
 import dev.plumb.remote.Exec;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,13 @@ class CalicoIpPoolModuleTest {
       String args, PoolsState state) {
     String yaml = "{" + args + ", " + ETCD + "}";
     return pool.scenario().host("node0", yaml, state).host("node1", yaml, state);
+  }
+
+  @Test
+  void seesEachEditOrSaysSo() {
+    assertThat(
+            Edits.notSeen(pool.module(), found(new Pool("10.0.0.0/16", Ipip.NEVER, false, false))))
+        .containsExactly("ipip to never: Edit not applied");
   }
 
   @Nested

@@ -8,6 +8,7 @@ import dev.plumb.builtin.cluster.calico.CalicoNodeState.DockerUnavailable;
 import dev.plumb.builtin.cluster.calico.CalicoNodeState.Registration;
 import dev.plumb.builtin.cluster.calico.CalicoNodeState.Snapshot;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.module.Edits;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
@@ -137,6 +138,22 @@ class CalicoNodeModuleTest {
         Set.of(),
         Optional.empty(),
         new Registration.Unregistered());
+  }
+
+  @Test
+  void seesEachEdit() {
+    Snapshot withImage =
+        new Snapshot(
+            "host0",
+            true,
+            Optional.of("sha256:1"),
+            Optional.empty(),
+            Set.of(),
+            Set.of(),
+            Optional.empty(),
+            new Registration.Unregistered());
+
+    assertThat(Edits.notSeen(node.module(), withImage)).isEmpty();
   }
 
   @Nested

@@ -6,6 +6,7 @@ import dev.plumb.builtin.cluster.mesos.MesosAgentModule.AgentState;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.module.ClusterHarness;
+import dev.plumb.module.Edits;
 import dev.plumb.value.Bytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,22 @@ class MesosAgentModuleTest {
         false,
         Optional.empty(),
         Map.of(spec.settingsFile(), new TextFile.Present(Bytes.utf8(spec.desiredFlags().text()))));
+  }
+
+  @Test
+  void seesEachEdit() {
+    assertThat(
+            Edits.notSeen(
+                agents.module(),
+                new AgentState(
+                    new ServiceState(true, "inactive", false, false, Optional.empty(), Map.of()),
+                    Optional.empty(),
+                    false,
+                    "",
+                    false,
+                    false,
+                    false)))
+        .isEmpty();
   }
 
   @Nested

@@ -7,6 +7,7 @@ import dev.plumb.host.files.TextFile;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.ClusterHarness;
+import dev.plumb.module.Edits;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -80,6 +81,11 @@ class MesosMasterModuleTest {
         false,
         Optional.empty(),
         Map.of(spec.settingsFile(), new TextFile.Present(Bytes.utf8(spec.desiredFlags().text()))));
+  }
+
+  @Test
+  void seesEachEdit() {
+    assertThat(Edits.notSeen(masters.module(), fresh())).isEmpty();
   }
 
   @Nested

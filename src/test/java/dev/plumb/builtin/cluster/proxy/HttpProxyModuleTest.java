@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.cluster.proxy.HttpProxyModule.ProxyState;
 import dev.plumb.change.Plan;
+import dev.plumb.module.Edits;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -30,6 +31,15 @@ class HttpProxyModuleTest {
       routes.put(pathsAndTargets[i], pathsAndTargets[i + 1]);
     }
     return new ProxyState.Routes(routes);
+  }
+
+  @Test
+  void seesEachEdit() {
+    assertThat(
+            Edits.notSeen(
+                new HttpProxyModule(),
+                new HttpProxyModule.ProxyState.Routes(Map.of("/other", "http://192.0.2.9"))))
+        .isEmpty();
   }
 
   @Test

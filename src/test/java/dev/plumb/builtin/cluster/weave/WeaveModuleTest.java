@@ -7,6 +7,7 @@ import dev.plumb.builtin.cluster.weave.WeaveState.Down;
 import dev.plumb.builtin.cluster.weave.WeaveState.NoProgram;
 import dev.plumb.builtin.cluster.weave.WeaveState.Router;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.module.Edits;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -52,6 +53,13 @@ class WeaveModuleTest {
 
   private static String with(String more) {
     return ARGS.replace("}", ", " + more + "}");
+  }
+
+  @Test
+  void seesEachEditOrSaysSo() {
+    assertThat(Edits.notSeen(weave.module(), new WeaveState.Down(Set.of())))
+        .containsExactly(
+            "ipalloc_range: Router has a different address range", "expose back: Edit not applied");
   }
 
   @Nested

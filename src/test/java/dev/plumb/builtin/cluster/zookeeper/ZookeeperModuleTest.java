@@ -9,6 +9,7 @@ import dev.plumb.host.files.TextFile;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.module.ClusterHarness;
+import dev.plumb.module.Edits;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -73,6 +74,16 @@ class ZookeeperModuleTest {
     Map<RemotePath, String> texts = new HashMap<>(zookeeper.read(args(id)).files());
     texts.put(RemotePath.of(config), text);
     return new ServerState(daemon("active", texts), Mode.FOLLOWER, true);
+  }
+
+  @Test
+  void seesEachEditOrSaysSo() {
+    assertThat(Edits.notSeen(zookeeper.module(), fresh()))
+        .containsExactly(
+            "id: Membership of a server with data would change",
+            "servers: Membership of a server with data would change",
+            "peer_port: Membership of a server with data would change",
+            "election_port: Membership of a server with data would change");
   }
 
   @Nested
