@@ -30,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,7 +157,8 @@ public final class EngineRun {
           early.stream()
               .filter(ProblemKind.CERTAIN_FAILURE::matches)
               .forEach(context.events()::warn);
-          Stream.concat(found.stream(), targets.warnings().stream())
+          Stream.of(inventory.warnings(), found, targets.warnings())
+              .flatMap(Collection::stream)
               .forEach(context.events()::warn);
           boolean isComplete = follower.admit(plays) && runPlaysOrEnd(follower);
           follower.afterPlays(plays);

@@ -42,15 +42,6 @@ public interface ArgContext {
     return file(name, place) instanceof Content.Inline(Bytes bytes) ? bytes.text() : "";
   }
 
-  /** The beginning of an archive that {@link #source} has returned. */
-  default ArchiveBeginning beginning(Content archive) {
-    return ArchiveBeginning.NONE;
-  }
-
-  default SharedDestination sharedDestination() {
-    return new SharedDestination(false);
-  }
-
   /** The named script on this machine, in a form that a host can run. */
   default Content program(String name, Place place) {
     return file(name, place);

@@ -7,7 +7,6 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.Content;
-import dev.plumb.value.FileOrUrl;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.RecordComponents;
 import dev.plumb.value.UnknownValueException;
@@ -86,24 +85,8 @@ public final class ArgReader<S extends Record> {
       }
     }
 
-    /** {@link PatternFiles}: none if the first argument is on the host. */
-    record OfPatterns() implements Part {
-      @Override
-      public List<Argument> args() {
-        return List.of();
-      }
-    }
-
-    /** An {@link ArchiveBeginning}: that of the first argument. */
-    record OfArchive() implements Part {
-      @Override
-      public List<Argument> args() {
-        return List.of();
-      }
-    }
-
-    /** A {@link SharedDestination}. */
-    record OfDestination() implements Part {
+    /** What a built-in module computes from the components before it. */
+    record Derived(Derivation derivation) implements Part {
       @Override
       public List<Argument> args() {
         return List.of();
@@ -173,18 +156,15 @@ public final class ArgReader<S extends Record> {
     if (component.getType() == CorrectedTemplate.class) {
       return new Part.OfTemplate();
     }
-    if (component.getType() == ArchiveBeginning.class) {
-      return new Part.OfArchive();
+    if (component.isAnnotationPresent(Arg.class)) {
+      return new Part.One(Argument.of(component));
     }
-    if (component.getType() == SharedDestination.class) {
-      return new Part.OfDestination();
+    if (isGroup(component.getType())) {
+      return new Part.Group(new ArgReader<>(component.getType().asSubclass(Record.class), owner));
     }
-    if (component.getType() == PatternFiles.class) {
-      return new Part.OfPatterns();
-    }
-    return !component.isAnnotationPresent(Arg.class) && isGroup(component.getType())
-        ? new Part.Group(new ArgReader<>(component.getType().asSubclass(Record.class), owner))
-        : new Part.One(Argument.of(component));
+    return Derivation.of(component)
+        .<Part>map(Part.Derived::new)
+        .orElseGet(() -> new Part.One(Argument.of(component)));
   }
 
   /** Whether values are read into it argument by argument, as into a spec. */
@@ -362,21 +342,8 @@ public final class ArgReader<S extends Record> {
             }
             case Part.OfTask _ -> place.language();
             case Part.OfTemplate _ -> corrected(values[0], entries, context);
-            case Part.OfPatterns _ ->
-                entries
-                    .get("rsync_opts")
-                    .filter(
-                        _ ->
-                            !problems.hasErrors()
-                                && !isAnySet(args.getFirst().onHostWhen(), entries, context))
-                    .map(options -> PatternFiles.read(options, context))
-                    .orElse(PatternFiles.NONE);
-            case Part.OfArchive _ ->
-                values[0] instanceof FileOrUrl source
-                        && source.file().orElse(null) instanceof FileSource.Upload upload
-                    ? context.beginning(upload.content())
-                    : ArchiveBeginning.NONE;
-            case Part.OfDestination() -> context.sharedDestination();
+            case Part.Derived(Derivation derivation) ->
+                problems.hasErrors() ? null : derivation.derive(values, context);
             case Part.Group(ArgReader<?> reader) -> reader.make(entries, place, context, problems);
           };
     }

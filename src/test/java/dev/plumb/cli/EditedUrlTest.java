@@ -84,6 +84,55 @@ class EditedUrlTest extends DownloadFixture {
   }
 
   @Test
+  void keepsTheFirstSourceOfAnIncludeAndFollowsItsEdit() {
+    at.write("get.yml", onHost("- {" + get("${source}") + ", ignore_errors: true}"));
+    String include = "{include_tasks: get.yml, loop: %s, loop_control: {loop_var: source}}";
+    apply(include.formatted("[none, 1, 2]"));
+    assertThat(file("tool")).hasContent("one");
+    server.requests.set(0);
+    assertThat(plumb(0, "check site.yml")).doesNotContain("Warning");
+    assertThat(server.requests).hasValue(0);
+
+    apply(include.formatted("[gone, 2, 1]"));
+    assertThat(file("tool")).hasContent("two");
+    assertThat(plumb(0, "check site.yml")).doesNotContain("Warning");
+  }
+
+  @Test
+  void followsTheEditOfEachItemThatHasItsOwnFile() {
+    String loop =
+        "{get_url: {url: 'URL/${item[1]}', dest: '~${to}'}, vars: {to: '${item[0]}'}, loop: %s, ignore_errors: true}";
+    apply(loop.formatted("[[a, 1], [b, 1]]"));
+    apply(loop.formatted("[[a, 1], [b, 2]]"));
+
+    assertThat(file("a")).hasContent("one");
+    assertThat(file("b")).hasContent("two");
+  }
+
+  @Test
+  void followsTheEditOfEachFileInOneDirectory() {
+    sh("cd ~www; mkdir v1 v2 ../to; cp 1 v1/a.bin; cp 1 v1/b.bin; cp 2 v2/b.bin");
+    String loop = "{get_url: {url: 'URL/${item}', dest: ~to}, loop: [v1/a.bin, %s/b.bin]}";
+    apply(loop.formatted("v1"));
+    apply(loop.formatted("v2"));
+
+    assertThat(file("to/b.bin")).hasContent("two");
+    plumb(0, "check site.yml");
+  }
+
+  @Test
+  void followsTheEditOfATaskBehindASkippedOne() {
+    for (String version : new String[] {"1", "2"}) {
+      apply(
+          "{stat: {path: ~absent}, register: other}",
+          "{" + get("mirror") + ", when: other.stat.exists}",
+          get(version));
+    }
+
+    assertThat(file("tool")).hasContent("two");
+  }
+
+  @Test
   void keepsAFileOfUnknownOriginUntilTheNextEdit() {
     sh("echo own >~tool");
     declare(

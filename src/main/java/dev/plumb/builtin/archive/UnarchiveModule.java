@@ -14,7 +14,6 @@ import dev.plumb.host.net.Checksum;
 import dev.plumb.host.net.ChecksumList;
 import dev.plumb.host.net.HostDownload;
 import dev.plumb.language.dialect.AnsibleRule;
-import dev.plumb.module.ArchiveBeginning;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;

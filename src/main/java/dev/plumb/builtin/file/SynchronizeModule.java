@@ -18,7 +18,6 @@ import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.PatternFiles;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CopiesFromDelegate;
 import dev.plumb.module.internal.ShowsLines;

@@ -2,7 +2,6 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.host.text.QuotedWords;
-import dev.plumb.module.PatternFiles;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.UserName;

@@ -13,12 +13,11 @@ import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Templates;
-import dev.plumb.module.ArchiveBeginning;
 import dev.plumb.module.ArgContext;
 import dev.plumb.module.CorrectedTemplate;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.SharedDestination;
+import dev.plumb.module.internal.RunContext;
 import dev.plumb.module.internal.TemplateNames;
 import dev.plumb.project.playbook.SearchPath;
 import dev.plumb.project.playbook.Task;
@@ -52,7 +51,7 @@ record RenderedArgs(
     RunAs runAs,
     DelegatedCopy delegated,
     boolean decrypts)
-    implements ArgContext {
+    implements RunContext {
 
   @Override
   public Value render(Value value) {
@@ -63,7 +62,7 @@ record RenderedArgs(
   @Override
   public Optional<Value> variable(String name) {
     if (!instance.task().isAnsible()) {
-      return ArgContext.super.variable(name);
+      return RunContext.super.variable(name);
     }
     Place task = instance.task().location().place();
     return scope.lookup(name).map(_ -> render(new Value.Text("{{ " + name + " }}", true, task)));
@@ -80,32 +79,13 @@ record RenderedArgs(
   }
 
   @Override
-  public ArchiveBeginning beginning(Content archive) {
-    return new ArchiveBeginning(ArchiveReader.beginning(archive));
+  public Bytes beginning(Content archive) {
+    return ArchiveReader.beginning(archive);
   }
 
   @Override
-  public SharedDestination sharedDestination() {
-    Task task = instance.task();
-    String dest = writtenDestination(task);
-    boolean mayFail = task.isGuarded() || task.failedWhen().isPresent();
-    if (task.loop().isPresent()) {
-      return new SharedDestination(mayFail && !dest.contains(task.loop().get().itemVar()));
-    }
-    List<Task> alike =
-        instance.play().tasks().stream()
-            .filter(each -> each.module().equals(task.module()))
-            .filter(each -> !dest.isEmpty() && writtenDestination(each).equals(dest))
-            .toList();
-    return new SharedDestination(
-        alike.stream().anyMatch(each -> !each.isWrittenAt(task))
-            && alike.stream().anyMatch(each -> each.isGuarded() || each.failedWhen().isPresent()));
-  }
-
-  private static String writtenDestination(Task task) {
-    return task.args() instanceof Value.Entries args
-        ? args.get("dest").map(Value::toString).orElse("")
-        : task.args().toString().replaceFirst("(?s).*\\bdest=(.*?)(\\s+\\w+=.*)?$", "$1");
+  public String firstValue(List<String> key, String value) {
+    return scope.firstValue(target, key, value);
   }
 
   @Override
@@ -153,7 +133,7 @@ record RenderedArgs(
     Optional<FileSource.Folder> folder =
         files.templateTree(inHome(name), instance.task(), instance.play(), place);
     if (folder.isEmpty()) {
-      return ArgContext.super.templateSource(name, place);
+      return RunContext.super.templateSource(name, place);
     }
     scope.refuseIfSpeculative();
     FileTree stored = folder.get().tree();

@@ -3,7 +3,9 @@ package dev.plumb.engine.task;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.UnknownValueException;
@@ -26,57 +28,65 @@ record Registration(TaskOnHost on) {
 
   /** Returns the variables in which the task's own conditions find an outcome. */
   Map<String, Value> forConditions(Outcome outcome) {
-    if (on.task().projections().isEmpty()) {
-      return on.task()
-          .register()
-          .map(name -> Map.<String, Value>of(name, outcome.registered()))
-          .orElse(Map.of());
-    }
     Value result = outcome.registered();
-    return variables(current(result, result, () -> loopWith(result)));
+    if (on.task().projections().isPresent()) {
+      return variables(current(result, result, () -> loopWith(result)));
+    }
+    Map<String, Value> local = new LinkedHashMap<>();
+    on.task().register().ifPresent(name -> local.put(name, result));
+    if (AnsibleRule.RESULT_EXPRESSIONS.appliesTo(on.task().language())) {
+      // A variable outside the task may use it.
+      local.put(HostScope.CURRENT_RESULT, Value.object(RESULT, result));
+    }
+    return local;
   }
 
   /** As {@link #forConditions}, for an item that has ended. */
   Map<String, Value> afterItem(Outcome outcome) {
-    return on.task().projections().isPresent()
-            && outcome.status() != Status.SKIPPED
-            && vars().set().get(Task.CURRENT) instanceof Value.Entries current
-        ? variables(current)
+    return on.task().projections().isPresent() && vars().current().get(RESULT).isPresent()
+        ? variables(vars().current())
         : forConditions(outcome);
   }
 
-  /** Lets the next item of a loop see the latest one that has run. */
-  void itemEnded(List<Outcome> items) {
+  /**
+   * Lets the next item of a loop see the latest one. A plain {@code register} omits a skipped one.
+   *
+   * @param loopVars those of the latest item
+   */
+  void itemEnded(List<Outcome> items, Map<String, Value> loopVars) {
     Outcome last = items.getLast();
-    if (on.task().register().isEmpty() || (last.status() == Status.SKIPPED && !last.isUnknown())) {
+    if (on.task().register().isEmpty()) {
       return;
     }
     Value result = last.registered();
     if (on.task().projections().isEmpty()) {
-      vars().set(on.task().register().orElseThrow(), result);
+      if (last.status() != Status.SKIPPED || last.isUnknown()) {
+        vars().set(on.task().register().orElseThrow(), result);
+      }
       return;
     }
     List<Outcome> until = List.copyOf(items);
     Value.Entries current = current(result, result, () -> LoopOutcome.combine(until).registered());
-    vars().set(Task.CURRENT, current);
+    vars().current(current);
     // An expression may be valid only for the whole loop.
-    Optional<Diagnostic> _ = project(current);
+    Optional<Diagnostic> _ = project(current, loopVars);
   }
 
   /**
    * Returns the outcome, or a failure if the task has succeeded but an expression is wrong.
    *
    * @param whole the result of the task, with all items
+   * @param loopVars those of the last item
    */
-  Outcome taskEnded(Outcome end, Value whole, List<Outcome> items) {
+  Outcome taskEnded(Outcome end, Value whole, List<Outcome> items, Map<String, Value> loopVars) {
     if (on.task().projections().isEmpty()) {
       vars().set(on.task().register().orElseThrow(), whole);
       return end;
     }
     Value latest =
         on.task().loop().isEmpty() || items.isEmpty() ? whole : items.getLast().registered();
-    Optional<Diagnostic> problem = project(current(latest, whole, () -> whole));
-    vars().set(Task.CURRENT, Value.Entries.EMPTY);
+    Optional<Diagnostic> problem = project(current(latest, whole, () -> whole), loopVars);
+    vars().current(Value.Entries.EMPTY);
     // A task or item that is skipped or has failed lacks the usual keys.
     boolean hasRun =
         (end.status() == Status.OK || end.status() == Status.CHANGED)
@@ -87,8 +97,9 @@ record Registration(TaskOnHost on) {
   }
 
   /** Sets all variables, and returns the first error. Its variable is undefined. */
-  private Optional<Diagnostic> project(Value.Entries current) {
-    Map<String, Value> local = variables(current);
+  private Optional<Diagnostic> project(Value.Entries current, Map<String, Value> loopVars) {
+    Map<String, Value> local = new LinkedHashMap<>(loopVars);
+    local.putAll(variables(current));
     List<Diagnostic> problems = new ArrayList<>();
     on.task()
         .projections()
@@ -152,8 +163,7 @@ record Registration(TaskOnHost on) {
   /** Returns the results of the earlier items, and of the present one. */
   private Value loopWith(Value result) {
     List<Value> results = new ArrayList<>();
-    if (vars().set().get(Task.CURRENT) instanceof Value.Entries earlier
-        && earlier.get(OF_LOOP).orElse(null) instanceof Value.Entries loop
+    if (vars().current().get(OF_LOOP).orElse(null) instanceof Value.Entries loop
         && loop.get(RESULTS).orElse(null) instanceof Value.Items items) {
       results.addAll(items.list());
     }

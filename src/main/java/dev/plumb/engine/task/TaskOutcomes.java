@@ -35,6 +35,7 @@ public final class TaskOutcomes {
   private final TaskOnHost on;
   private final EventPublisher.TaskEvents events;
   private final List<Outcome> items = new ArrayList<>();
+  private Optional<Value> latestItem = Optional.empty();
   private Optional<Outcome> failure = Optional.empty();
 
   /** The arguments of the calls whose results a check does not know. */
@@ -131,8 +132,16 @@ public final class TaskOutcomes {
       hasReportedItem = true;
       events.itemEnded(
           outcome, LoopOutcome.label(on, items.size() - 1, item), hidesCall || hidesItem(item));
-      new Registration(on).itemEnded(items);
+      latestItem = item.item();
+      new Registration(on).itemEnded(items, projectedVars());
     }
+  }
+
+  /** Returns the loop's variables for the expressions of {@code register}. */
+  private Map<String, Value> projectedVars() {
+    return latestItem.isEmpty() || on.task().projections().isEmpty()
+        ? Map.of()
+        : on.instance().loopVars(items.size() - 1, latestItem);
   }
 
   /** Returns the combined outcome of the items. */
@@ -189,7 +198,7 @@ public final class TaskOutcomes {
   Outcome register(Outcome outcome) {
     return on.instance().register(on.host().vars()).isEmpty()
         ? outcome
-        : new Registration(on).taskEnded(outcome, registered(outcome), items);
+        : new Registration(on).taskEnded(outcome, registered(outcome), items, projectedVars());
   }
 
   private void publish(Outcome outcome) {

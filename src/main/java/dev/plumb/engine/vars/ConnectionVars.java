@@ -103,7 +103,8 @@ public final class ConnectionVars {
    * @throws BadInputException when a connection variable is invalid
    */
   public Target target(HostVars host, Play play, Optional<Task> task, Map<String, Value> local) {
-    Reader vars = new Reader(new HostScope(run, host, play, task, local, Moment.EARLY));
+    Reader vars =
+        new Reader(new HostScope(run, host, play, task, local, Moment.EARLY).ofConnection());
     String connection =
         PluginVariables.shortName(
             vars.text("ansible_connection").orElse(options.local() ? "local" : "ssh"));

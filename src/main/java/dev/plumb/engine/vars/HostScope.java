@@ -13,10 +13,12 @@ import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -38,12 +40,28 @@ public final class HostScope implements Scope {
   /** In place of a user whose home directory is wanted: the directory in which tasks begin. */
   public static final String WORKING_DIRECTORY = ".";
 
+  /** The local name of {@code _task}, which yields to a variable of the project. */
+  public static final String CURRENT_RESULT = " " + Task.CURRENT;
+
   private static final String HOSTVARS = "hostvars.";
   private static final String DELEGATED_VARS = "ansible_delegated_vars";
   private static final String LOCALHOST = "localhost";
 
   private static final Set<String> ADDED_FACTS =
       Set.of("packages", "services", "mount_points", "aggregate_mounts");
+
+  /** The names of one setting of the connection. */
+  private static final Map<String, String> OTHER_NAMES =
+      Map.of(
+          "ansible_ssh_host", "ansible_host",
+          "ansible_user", "ansible_ssh_user",
+          "ansible_ssh_user", "ansible_user",
+          "ansible_port", "ansible_ssh_port",
+          "ansible_ssh_port", "ansible_port",
+          "ansible_password", "ansible_ssh_pass",
+          "ansible_ssh_pass", "ansible_password",
+          "ansible_private_key_file", "ansible_ssh_private_key_file",
+          "ansible_ssh_private_key_file", "ansible_private_key_file");
 
   /** Magic variables that are known when the play begins. */
   private static final Set<String> OF_THE_PLAY =
@@ -79,6 +97,8 @@ public final class HostScope implements Scope {
   private Optional<HostName> delegate = Optional.empty();
   private Optional<Supplier<Value>> checkMode = Optional.empty();
   private VaryingValues varying;
+  private final Set<String> foundByOtherName = new HashSet<>();
+  private boolean hasOtherNames = true;
   private boolean hasDelegateAddress;
   private boolean usedMissingFacts;
   private boolean usedTaskResults;
@@ -181,8 +201,44 @@ public final class HostScope implements Scope {
     return dependence;
   }
 
+  /** Makes this a scope for the connection itself, whose variables have only their own names. */
+  HostScope ofConnection() {
+    hasOtherNames = false;
+    return this;
+  }
+
   @Override
   public Optional<Value> lookup(String name) {
+    Optional<Value> found = lookupAsWritten(name);
+    return found.isPresent() || !OTHER_NAMES.containsKey(name) ? found : byOtherName(name);
+  }
+
+  /** In a delegated task, the connection is the delegate's. */
+  private Optional<Value> byOtherName(String name) {
+    if (!hasOtherNames
+        || task.filter(each -> AnsibleRule.CONNECTION_ALIASES.appliesTo(each.language()))
+            .isEmpty()) {
+      return Optional.empty();
+    }
+    String other = Objects.requireNonNull(OTHER_NAMES.get(name));
+    Optional<Value> found =
+        delegate.isEmpty()
+            ? lookupAsWritten(other)
+            : delegatedVars(delegate.get())
+                .get(name)
+                .or(() -> delegatedVars(delegate.get()).get(other));
+    // What the scope of its templates uses is not recorded here.
+    usedTaskResults |=
+        delegate.isPresent()
+            || (found.orElse(null) instanceof Value.Text text
+                && text.template()
+                && text.place().language().hasInterpolation(text.text()));
+    found.ifPresent(_ -> foundByOtherName.add(name));
+    return found;
+  }
+
+  /** As {@link #lookup}, without the other names of connection variables. */
+  Optional<Value> lookupAsWritten(String name) {
     Optional<Value> found = strongest(name);
     noteUse(name, found);
     if (varying instanceof KeptRendering kept) {
@@ -254,7 +310,7 @@ public final class HostScope implements Scope {
     }
     if (delegate.isPresent() && name.equals(DELEGATED_VARS)) {
       usedTaskResults = true;
-      return Optional.of(delegatedVars(delegate.get()));
+      return Optional.of(Value.object(delegate.get().value(), delegatedVars(delegate.get())));
     }
     Optional<Value> found =
         pick(run.extra(), name)
@@ -300,7 +356,13 @@ public final class HostScope implements Scope {
             () ->
                 task.filter(each -> AnsibleRule.ROLE_NAME_VARIABLES.appliesTo(each.language()))
                     .flatMap(t -> run.roleNames().variable(name, play, t, run)))
+        .or(() -> name.equals(Task.CURRENT) ? currentResult() : Optional.empty())
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());
+  }
+
+  private Optional<Value> currentResult() {
+    return pick(local, CURRENT_RESULT)
+        .or(() -> task.flatMap(Task::projections).map(_ -> host.current()));
   }
 
   /** As in Ansible, a task sees the address that it connects to if nothing sets another. */
@@ -313,7 +375,7 @@ public final class HostScope implements Scope {
       hasDelegateAddress = true;
       return address(delegate.get());
     }
-    return lookup("ansible_ssh_host").orElseGet(() -> Value.text(host.host().value()));
+    return lookupAsWritten("ansible_ssh_host").orElseGet(() -> Value.text(host.host().value()));
   }
 
   /** The implicit localhost has an address that nobody has set, unlike in Ansible. */
@@ -331,12 +393,12 @@ public final class HostScope implements Scope {
         .orElse(Value.text(other.value()));
   }
 
-  private Value delegatedVars(HostName other) {
+  private Value.Entries delegatedVars(HostName other) {
     Map<String, Value> all = new LinkedHashMap<>(run.varsOf(run.host(other), notYetSet).map());
     all.putIfAbsent("ansible_host", address(other));
     // As in Ansible, the task still runs for its own host.
     all.put("inventory_hostname", Value.text(host.host().value()));
-    return Value.map(Map.of(other.value(), Value.map(all)));
+    return Value.map(all);
   }
 
   private Optional<Value> inventory(String name) {
@@ -417,6 +479,12 @@ public final class HostScope implements Scope {
     return run.resolve(on, play, as, directory);
   }
 
+  /** Returns the value that the calls of this run have first given a key on a host. */
+  public String firstValue(HostVars on, List<String> key, String value) {
+    usedTaskResults = true;
+    return on.firstValue(key, value, ahead);
+  }
+
   private String notGathered(String name, HostVars of) {
     usedMissingFacts = true;
     of.useFacts();
@@ -473,6 +541,12 @@ public final class HostScope implements Scope {
 
   @Override
   public Optional<Scope> scopeOf(String path) {
+    if (foundByOtherName.contains(path)) {
+      // The value may itself ask for this name, with a default.
+      return delegate.isPresent()
+          ? scopeOfOtherHost(HOSTVARS + delegate.get())
+          : Optional.of(new HostScope(run, host, play, task, local, moment).ofConnection());
+    }
     return task.filter(each -> !each.inherited().bindings().isEmpty())
         .flatMap(each -> ItemScope.of(path, this, this, each, run::warn))
         .or(() -> scopeOfOtherHost(path));
@@ -529,6 +603,7 @@ public final class HostScope implements Scope {
     names.addAll(run.defaults().keySet());
     names.addAll(run.extra().keySet());
     names.addAll(local.keySet());
+    names.remove(CURRENT_RESULT);
     names.addAll(host.set().keySet());
     task.ifPresent(t -> names.addAll(t.inherited().vars().map().keySet()));
     task.flatMap(task -> task.location().role()).stream()

@@ -26,6 +26,8 @@ public final class HostVars {
   private final Map<String, Value> set = new ConcurrentHashMap<>();
   private final Map<String, String> homes = new ConcurrentHashMap<>();
   private final Map<WhenCondition, Boolean> decisions = new ConcurrentHashMap<>();
+  private final Map<List<String>, String> firstValues = new ConcurrentHashMap<>();
+  private final Map<List<String>, String> expectedFirstValues = new ConcurrentHashMap<>();
   private final Set<String> used = ConcurrentHashMap.newKeySet();
   private final AtomicInteger version = new AtomicInteger();
   private final AtomicInteger runVersion;
@@ -33,6 +35,7 @@ public final class HostVars {
   private volatile Map<String, Value> inventory;
   private volatile Map<String, Value> facts = Map.of();
   private volatile Map<String, Value> cachedFacts = Map.of();
+  private volatile Value.Entries current = Value.Entries.EMPTY;
   private volatile boolean factsGathered;
   private volatile Optional<String> loginUser = Optional.empty();
   private volatile boolean factsDue;
@@ -103,6 +106,26 @@ public final class HostVars {
   public void unset(String name) {
     set.remove(name);
     changed();
+  }
+
+  /** Returns {@code _task} between the items of a loop; otherwise it is empty. */
+  public Value.Entries current() {
+    return current;
+  }
+
+  public void current(Value.Entries results) {
+    current = results;
+  }
+
+  /**
+   * Returns the value that a call has first given a key.
+   *
+   * @param ahead whether the call's turn has not come, so that it may yet be skipped
+   */
+  String firstValue(List<String> key, String value, boolean ahead) {
+    return ahead
+        ? firstValues.getOrDefault(key, expectedFirstValues.computeIfAbsent(key, _ -> value))
+        : firstValues.computeIfAbsent(key, _ -> value);
   }
 
   /** Copies a variable that a task set to other hosts. */

@@ -29,14 +29,14 @@ record PluginVariables(RunVars run, HostScope scope, Language language) {
    */
   Optional<Value> variable(PluginOption option, String plugin) {
     Optional<String> name = firstSet(option.namesInAnsible(plugin));
-    Optional<Value> inAnsible = name.flatMap(scope::lookup);
+    Optional<Value> inAnsible = name.flatMap(scope::lookupAsWritten);
     if (followsAnsible()) {
       // The plugin's own setting overrides the general one, which is also the weakest variable.
       boolean isSetting =
           name.map(run.defaults()::get).map(Value::place).equals(inAnsible.map(Value::place));
       return inAnsible.filter(_ -> !isSetting || setting(option, plugin).isEmpty());
     }
-    Optional<Value> inPlumb = firstSet(option.names()).flatMap(scope::lookup);
+    Optional<Value> inPlumb = firstSet(option.names()).flatMap(scope::lookupAsWritten);
     if (inAnsible.isPresent()
         && !inAnsible.map(Value::toString).equals(inPlumb.map(Value::toString))) {
       warnIgnored(name.orElseThrow(), "Set only " + option.names().getFirst() + ".");
@@ -60,6 +60,6 @@ record PluginVariables(RunVars run, HostScope scope, Language language) {
   }
 
   private Optional<String> firstSet(List<String> names) {
-    return names.stream().filter(name -> scope.lookup(name).isPresent()).findFirst();
+    return names.stream().filter(name -> scope.lookupAsWritten(name).isPresent()).findFirst();
   }
 }

@@ -50,7 +50,7 @@ public record UserVars(ConnectionOptions connection, Templates templates, HostSc
             ? variables.variable(
                 PluginOption.USER,
                 ConnectionVars.variablePrefix(plugin("ansible_connection", "ssh")))
-            : scope.lookup("ansible_user"))
+            : scope.lookupAsWritten("ansible_user"))
         .filter(value -> !templates.omits(value, scope))
         .map(value -> userName(value, "remote_user"));
   }

@@ -32,6 +32,9 @@ public enum AnsibleRule {
   PLUGIN_MODULE_CALLS(
       "a module of Ansible",
       "gets null arguments, and runs with the Python that Ansible would discover if `python3` is missing or too old for the module"),
+  DIFFERENCES_WARN(
+      "a task that leaves another host than Ansible's module would",
+      "warns, where the module's page says so"),
   ORIGINAL_MODULES(
       "a task with an argument or a value that a built-in module lacks",
       "runs with [Ansible's module](#plugins) if plugins are on"),
@@ -122,6 +125,9 @@ public enum AnsibleRule {
   PLUGIN_VARIABLES(
       "the variables of one connection or become method",
       "win over the general ones: `ansible_ssh_user` over `ansible_user`, `ansible_sudo_user` over `ansible_become_user`. Those that plumb cannot follow are errors, not warnings"),
+  CONNECTION_ALIASES(
+      "`ansible_ssh_user`, `ansible_user`, and the pairs for the host, the port, the password and the key",
+      "have the value of the other name in a task, if only that is set"),
   ROLE_NAMES_HAVE_COLLECTION(
       "`ansible_role_name`, `ansible_parent_role_names`", "include the role's collection"),
   DISTRIBUTION_FACTS(

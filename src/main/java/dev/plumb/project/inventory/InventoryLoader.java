@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -98,7 +99,7 @@ public final class InventoryLoader {
    * @throws BadInputException with the problems of sources and variables files
    */
   Inventory assemble(Sources read, List<Path> playbookFolders) {
-    return assemble(read, playbookFolders, (_, _) -> {});
+    return assemble(read, playbookFolders, (_, _) -> {}, _ -> {});
   }
 
   /**
@@ -107,12 +108,14 @@ public final class InventoryLoader {
   Inventory assemble(
       Sources read,
       List<Path> playbookFolders,
-      BiConsumer<HostName, List<Map<String, Value>>> layers) {
+      BiConsumer<HostName, List<Map<String, Value>>> layers,
+      Consumer<Diagnostic> warnings) {
     Diagnostics problems = new Diagnostics();
     problems.addAll(read.problems());
     Inventory inventory =
         assemble(read.tree(), read.folders(), normalized(playbookFolders), problems, layers);
     problems.throwIfErrors();
+    problems.all().forEach(warnings);
     return inventory;
   }
 

@@ -1,6 +1,7 @@
 package dev.plumb.project.inventory;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ public final class LiveInventory {
   private final List<String> sources;
   private final List<Path> playbookFolders;
   private final List<AddedHost> addedHosts = new ArrayList<>();
+  private final List<Diagnostic> warnings = new ArrayList<>();
   private InventoryLoader.Sources read;
   private Inventory current;
   private UnaryOperator<Inventory> view = UnaryOperator.identity();
@@ -38,7 +40,7 @@ public final class LiveInventory {
     this.sources = sources;
     this.playbookFolders = playbookFolders;
     this.read = loader.read(new GroupTree(), sources);
-    this.current = loader.assemble(read, playbookFolders);
+    this.current = loader.assemble(read, playbookFolders, (_, _) -> {}, warnings::add);
   }
 
   /** Passes each state of the inventory through a function from now on, and returns it. */
@@ -50,6 +52,11 @@ public final class LiveInventory {
 
   public Inventory current() {
     return current;
+  }
+
+  /** Returns the warnings of the first reading. */
+  public List<Diagnostic> warnings() {
+    return List.copyOf(warnings);
   }
 
   /** Returns whether it was read from anything; without sources, it has only localhost. */
@@ -124,7 +131,8 @@ public final class LiveInventory {
         loader.assemble(
             read,
             playbookFolders,
-            (host, layers) -> all.computeIfAbsent(host, _ -> new ArrayList<>()).add(layers));
+            (host, layers) -> all.computeIfAbsent(host, _ -> new ArrayList<>()).add(layers),
+            _ -> {});
     // The host's own come last.
     return all.values().stream()
         .map(layers -> layers.subList(0, layers.size() - 1).stream().flatMap(List::stream).toList())
@@ -138,7 +146,8 @@ public final class LiveInventory {
         loader.assemble(
             read,
             playbookFolders,
-            (each, layers) -> all.addAll(each.equals(host) ? layers : List.of()));
+            (each, layers) -> all.addAll(each.equals(host) ? layers : List.of()),
+            _ -> {});
     return all;
   }
 }

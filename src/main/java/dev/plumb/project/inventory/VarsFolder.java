@@ -1,6 +1,8 @@
 package dev.plumb.project.inventory;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.Decryption;
@@ -10,9 +12,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -29,6 +34,7 @@ final class VarsFolder {
   private final Decryption decryption;
   private final InventoryRules rules;
   private final Diagnostics problems;
+  private final Set<Path> warned = new HashSet<>();
 
   VarsFolder(Path folder, Decryption decryption, InventoryRules rules, Diagnostics problems) {
     this.rules = rules;
@@ -40,18 +46,35 @@ final class VarsFolder {
   /** Returns the variables of a name; empty if there is no file. */
   Map<String, Value> vars(String name, List<Map<String, Value>> files) {
     Map<String, Value> vars = new LinkedHashMap<>();
-    for (String ending : ENDINGS) {
-      Path path = entries.get(name + ending);
-      if (path != null) {
-        read(
-            path,
-            file -> {
-              files.add(file);
-              rules.override(vars, file);
-            });
+    List<Path> paths =
+        ENDINGS.stream()
+            .map(ending -> entries.get(name + ending))
+            .filter(Objects::nonNull)
+            .toList();
+    for (int i = 0; i < paths.size(); i++) {
+      if (i > 0) {
+        warnIgnoredByAnsible(paths.get(i), "it finds %s first".formatted(paths.getFirst()));
       }
+      read(
+          paths.get(i),
+          file -> {
+            files.add(file);
+            rules.override(vars, file);
+          });
     }
     return vars;
+  }
+
+  /** Projects may rely on these files, so they are still read. */
+  private void warnIgnoredByAnsible(Path path, String reason) {
+    if (rules.language(path) == Language.JINJA2 && warned.add(path)) {
+      problems.add(
+          Diagnostic.warning(
+              "Variables that Ansible ignores",
+              Place.NONE,
+              "plumb reads %s, but Ansible does not, because %s. Delete it, or move its variables to a file that both read."
+                  .formatted(path, reason)));
+    }
   }
 
   private void read(Path path, Consumer<Map<String, Value>> vars) {
@@ -59,7 +82,11 @@ final class VarsFolder {
       list(path)
           .forEach(
               (name, inner) -> {
-                if (Files.isDirectory(inner) || isVarsFile(name)) {
+                boolean isFolder = Files.isDirectory(inner);
+                if (isFolder && (name.contains(".") || name.endsWith("~")) && hasVarsFile(inner)) {
+                  warnIgnoredByAnsible(inner, "the directory's name has a dot or ends with ~");
+                }
+                if (isFolder || isVarsFile(name)) {
                   read(inner, vars);
                 }
               });
@@ -79,6 +106,10 @@ final class VarsFolder {
                   + other.kind()
                   + ".");
     }
+  }
+
+  private static boolean hasVarsFile(Path folder) {
+    return list(folder).keySet().stream().anyMatch(VarsFolder::isVarsFile);
   }
 
   private static boolean isVarsFile(String name) {

@@ -8,7 +8,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -69,7 +68,7 @@ record DownloadSource(Verdict verdict, Optional<String> offered) {
     return new Plan.Waiting<>(
         new Step.Await(
             NOTE.command(path.value(), offered.orElse(""))
-                .withEnvironment(Map.of("PLUMB_SOURCE", spec.url().digest())),
+                .withEnvironment(spec.firstSource().environment(spec.dest().path())),
             LIMIT,
             Duration.ofSeconds(1)),
         Diagnostic.error(

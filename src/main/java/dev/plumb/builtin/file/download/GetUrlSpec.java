@@ -14,7 +14,6 @@ import dev.plumb.host.net.HttpOptions;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Findings;
-import dev.plumb.module.SharedDestination;
 import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
@@ -105,7 +104,7 @@ record GetUrlSpec(
                 "Without a checksum: whether each run asks the server for a file that is newer than the host's, and downloads it (default: only in Ansible content).",
             example = "true")
         Optional<Boolean> ifNewer,
-    @Canonical.Added @Canonical.Omitted SharedDestination destination,
+    @Canonical.Added @Canonical.Omitted FirstSource firstSource,
     @Canonical.Added HttpOptions http,
     WriteOptions write,
     FileLabels labels,
@@ -178,12 +177,9 @@ record GetUrlSpec(
     return download()
         .of(address)
         .applyTo(script, AnsibleRule.URI_NEGOTIATES_LOGIN.appliesTo(language) && !forceBasicAuth)
+        .withEnvironment(firstSource.environment(dest.path()))
         .withEnvironment(
             Map.of(
-                "PLUMB_SHARED",
-                destination.isShared() ? "yes" : "",
-                "PLUMB_SOURCE",
-                url.digest(),
                 "PLUMB_IF_NEWER",
                 ifNewer.orElse(AnsibleRule.DOWNLOAD_ASKS_FOR_NEWER.appliesTo(language))
                     ? "yes"

@@ -59,14 +59,9 @@ final class RegisterMapping {
   private static boolean usesCurrent(Fields task) {
     Value.Entries keys = task.entries();
     Value.Entries control = mapping(keys, "loop_control");
-    List<String> conditions = new ArrayList<>();
-    Stream.concat(
-            Stream.of("when", "changed_when", "failed_when", "until").map(keys::get),
-            Stream.of(control.get("break_when")))
-        .flatMap(Optional::stream)
-        .forEach(value -> value.forEachScalar(each -> conditions.add(each.toString())));
-    return conditions.stream()
-            .anyMatch(text -> text.contains(Task.CURRENT) && USE.matcher(text).find())
+    List<String> texts = new ArrayList<>();
+    keys.forEachScalar(each -> texts.add(each.toString()));
+    return texts.stream().anyMatch(text -> text.contains(Task.CURRENT) && USE.matcher(text).find())
         && mapping(keys, "vars").get(Task.CURRENT).isEmpty()
         && Stream.of(keys.get(REGISTER), control.get("loop_var"))
             .flatMap(Optional::stream)

@@ -31,8 +31,7 @@ may_be_newer() {
 
 compare() {
   compared=$1 content=
-  # Of several sources for one file, the first that answers has won.
-  [ -z "$PLUMB_SHARED" ] && [ -f "$compared" ] && [ -r "$compared" ] || { echo CURRENT; return; }
+  [ -f "$compared" ] && [ -r "$compared" ] || { echo CURRENT; return; }
   # include builtin/archive/state-home.sh
   # include download-notes.sh
   read_note "$compared"
@@ -43,7 +42,7 @@ compare() {
     content=$(digest_of "$compared")
     if [ "$content" != "$noted_content" ] && sed 1d "$note_file" | grep -qx "$content"; then noted_url=other noted_content=; fi
   fi
-  if [ "${noted_url:-$PLUMB_SOURCE}" = "$PLUMB_SOURCE" ]; then
+  if [ -z "$noted_url" ] || [ "$noted_url" = "$(declared_url "$compared")" ]; then
     [ "$PLUMB_IF_NEWER" ] && may_be_newer && offered=$(fetch_digest 2>/dev/null) || { echo $unchanged; return; }
   else
     unchanged=UNNOTED

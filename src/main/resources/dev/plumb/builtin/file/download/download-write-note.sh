@@ -6,5 +6,5 @@ write_note() (
   replaced=$( { [ ! -s "$note_file" ] || sed 1d "$note_file"; [ -z "$4" ] || echo "$4"; } | tail -n 20)
   umask 077
   make_state "$state_home/downloads" &&
-    printf '%s\n' "$PLUMB_SOURCE ${2:-$(digest_of "$1")} $3" "$replaced" >|"$note_file" && rm -f -- "$note_file.restored"
+    printf '%s\n' "$(declared_url "$1") ${2:-$(digest_of "$1")} $3" "$replaced" >|"$note_file" && rm -f -- "$note_file.restored"
 ) 2>/dev/null
