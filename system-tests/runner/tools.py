@@ -38,14 +38,17 @@ class Tools:
         return ", ".join(self.lacking[need] for need in job.needs if need in self.lacking)
 
     def environment(self, job: Job) -> dict[str, str]:
-        ansible = {"PATH": f"{CACHE}/ansible/bin:{self.common['PATH']}"} if "ansible" in job.needs else {}
-        return {"PLUMB_OPENSSH": str(CACHE / "openssh")} | self.common | ansible | job.settings
+        oracles = [f"{CACHE}/{need}/bin" for need in ("newer-ansible", "ansible") if need in job.needs]
+        return {"PLUMB_OPENSSH": str(CACHE / "openssh")} | self.common | {"PATH": ":".join([*oracles, self.common["PATH"]])} | job.settings
 
     def _provide(self, need: str) -> str:
         """Returns what is still missing."""
         if need in CONDITIONS:
             reason, test = CONDITIONS[need]
             return reason if self._run(test).returncode else ""
+        if need == "newer-ansible":
+            failed = self._provide("ansible") or self._run('system-tests/lib/newer-ansible "$0/newer-ansible" "$0/ansible" >&2', str(CACHE)).returncode
+            return "the ansible-core of Debian unstable" if failed else ""
         if need in CONDA:
             script = '[ "$(cat "$0/installed" 2>&1)" = "$*" ] || { micromamba create -q -y -p "$0" -c conda-forge "$@" >&2 && echo "$*" >"$0/installed"; }'
             return f"conda-forge's {need}, which micromamba installs" if self._run(script, str(CACHE / need), *CONDA[need]).returncode else ""
