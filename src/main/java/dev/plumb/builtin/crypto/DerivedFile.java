@@ -11,6 +11,7 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.PlacementScript;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -159,5 +160,13 @@ record DerivedFile(
     Command place =
         PlacementScript.withHooks(name, functions + PLACE, options.path().value(), options, mode);
     return with(place);
+  }
+
+  /** Returns the difference from Ansible of a task that may remove a file and asks for a backup. */
+  static Probe<Optional<String>> withoutBackup(boolean asked, RemotePath path, FileEntry file) {
+    return DiffersFromAnsible.when(
+        asked && file instanceof FileEntry.Present,
+        "Ansible keeps a backup of %s when it removes it; plumb does not. Copy the file in an earlier task."
+            .formatted(path));
   }
 }

@@ -10,9 +10,11 @@ import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.ShellScript;
+import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
@@ -27,7 +29,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creates a request for a certificate. */
-public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModule.Spec> {
+public final class OpensslCsrModule
+    implements DiffersFromAnsible<OpensslCsrModule.Spec, DerivedFile.Found>,
+        DerivedFileModule<OpensslCsrModule.Spec> {
 
   record Spec(
       @Arg(doc = "The file of the request.", example = "/etc/ssl/web.csr") RemotePath path,
@@ -294,6 +298,12 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "openssl_csr", Spec.class, "Creates a request for a certificate. The host needs openssl.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, DerivedFile.Found found) {
+    return DerivedFile.withoutBackup(
+        spec.state() == Presence.ABSENT && spec.write().backup(), spec.path(), found.file());
   }
 
   @Override

@@ -23,6 +23,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.MakesOnlyCopy;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.module.internal.StatedEffects;
@@ -51,7 +52,8 @@ import java.util.regex.Pattern;
 
 /** Creates a private key for certificates. */
 public final class OpensslPrivatekeyModule
-    implements NeedsPrograms<OpensslPrivatekeyModule.Spec, OpensslPrivatekeyModule.Found>,
+    implements DiffersFromAnsible<OpensslPrivatekeyModule.Spec, OpensslPrivatekeyModule.Found>,
+        NeedsPrograms<OpensslPrivatekeyModule.Spec, OpensslPrivatekeyModule.Found>,
         TaskModule<OpensslPrivatekeyModule.Spec, OpensslPrivatekeyModule.Found>,
         ChangesFiles<OpensslPrivatekeyModule.Spec> {
 
@@ -247,6 +249,12 @@ public final class OpensslPrivatekeyModule
         "openssl_privatekey",
         Spec.class,
         "Creates a private key for certificates. The host needs openssl.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, Found found) {
+    return DerivedFile.withoutBackup(
+        spec.state() == Presence.ABSENT && spec.write().backup(), spec.path(), found.file());
   }
 
   @Override

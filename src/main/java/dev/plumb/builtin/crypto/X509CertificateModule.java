@@ -12,9 +12,11 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.ShellScript;
+import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
@@ -31,7 +33,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Signs a certificate, by its own key or by an authority's. */
-public final class X509CertificateModule implements DerivedFileModule<X509CertificateModule.Spec> {
+public final class X509CertificateModule
+    implements DiffersFromAnsible<X509CertificateModule.Spec, DerivedFile.Found>,
+        DerivedFileModule<X509CertificateModule.Spec> {
 
   /** Who signs. */
   enum Provider {
@@ -240,6 +244,12 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
             Spec.class,
             "Signs a certificate, by its own key or by an authority's. The host needs openssl 3.")
         .alias("openssl_certificate");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, DerivedFile.Found found) {
+    return DerivedFile.withoutBackup(
+        spec.state() == Presence.ABSENT && spec.write().backup(), spec.path(), found.file());
   }
 
   @Override

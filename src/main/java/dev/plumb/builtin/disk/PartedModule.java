@@ -10,6 +10,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -30,7 +31,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creates and removes partitions. */
-public final class PartedModule implements TaskModule<PartedModule.Spec, PartedModule.Disk> {
+public final class PartedModule
+    implements DiffersFromAnsible<PartedModule.Spec, PartedModule.Disk>,
+        TaskModule<PartedModule.Spec, PartedModule.Disk> {
 
   enum State {
     PRESENT,
@@ -142,6 +145,20 @@ public final class PartedModule implements TaskModule<PartedModule.Spec, PartedM
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("parted", Spec.class, "Creates and removes partitions.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, Disk found) {
+    List<String> others =
+        spec.number().flatMap(found::find).map(Partition::flags).orElse(List.of()).stream()
+            .filter(flag -> !spec.flags().contains(flag))
+            // parted sets these two together.
+            .filter(flag -> !(flag.equals("boot") && spec.flags().contains("esp")))
+            .toList();
+    return DiffersFromAnsible.when(
+        spec.state() == State.PRESENT && !spec.flags().isEmpty() && !others.isEmpty(),
+        "Ansible turns off the flags that the task does not list; plumb keeps %s. List them, or turn them off with a command."
+            .formatted(String.join(", ", others)));
   }
 
   @Override

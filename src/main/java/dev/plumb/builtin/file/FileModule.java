@@ -19,6 +19,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.PathThings;
@@ -41,7 +42,8 @@ import java.util.stream.Stream;
 
 /** Manages a file, directory or link, with its mode and owner. */
 public final class FileModule
-    implements TaskModule<FileSpec, FileFound>,
+    implements DiffersFromAnsible<FileSpec, FileFound>,
+        TaskModule<FileSpec, FileFound>,
         ChangesFiles<FileSpec>,
         Reversible<FileSpec, FileFound>,
         Creation.Source<FileSpec, FileFound> {
@@ -50,6 +52,11 @@ public final class FileModule
   public ModuleInfo<FileSpec> info() {
     return ModuleInfo.of(
         "file", FileSpec.class, "Manages a file, directory or link, with its mode and owner.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(FileSpec spec, FileFound found) {
+    return FollowedLinks.difference(spec, found);
   }
 
   @Override

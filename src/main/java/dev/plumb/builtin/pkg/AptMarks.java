@@ -3,12 +3,15 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Marks declared packages as installed manually, so that no autoremove takes them. As in Ansible,
@@ -52,6 +55,30 @@ final class AptMarks {
       }
       default -> plan;
     };
+  }
+
+  /**
+   * Finds a package that Ansible would mark, when a task changes it that plumb marks nothing for.
+   */
+  static Probe<Optional<String>> difference(AptSpec spec, Plan<AptState> plan) {
+    List<PackageRequest> unmarked =
+        spec.packages().stream().filter(each -> spec.onlyUpgrade() || each.isPattern()).toList();
+    if (unmarked.isEmpty()
+        || spec.state() == AptSpec.State.ABSENT
+        || !(plan instanceof Plan.Needed)) {
+      return DiffersFromAnsible.NONE;
+    }
+    return Probe.output("apt-mark", "showauto")
+        .map(
+            automatic ->
+                automatic
+                    .lines()
+                    .filter(name -> unmarked.stream().anyMatch(each -> each.acceptsName(name)))
+                    .findFirst()
+                    .map(
+                        name ->
+                            "Ansible marks %s as installed manually; plumb leaves it a dependency, which an autoremove can take. To keep it, name it in a task without a pattern and without \"only_upgrade\"."
+                                .formatted(name)));
   }
 
   private static Command before(Command next, AptState.Packages seen) {

@@ -13,6 +13,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.ShowsVersions;
@@ -42,7 +43,8 @@ import java.util.stream.Stream;
  * allows.
  */
 public final class AptModule
-    implements TaskModule<AptSpec, AptState>,
+    implements DiffersFromAnsible<AptSpec, AptState>,
+        TaskModule<AptSpec, AptState>,
         ExplainsChange<AptSpec, AptState>,
         Reversible<AptSpec, AptState>,
         Warns<AptSpec, AptState>,
@@ -55,6 +57,11 @@ public final class AptModule
         "apt",
         AptSpec.class,
         "Manages packages of Debian and Ubuntu: installed, at the newest version, or absent.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(AptSpec spec, AptState found) {
+    return AptMarks.difference(spec, plan(spec, found));
   }
 
   @Override

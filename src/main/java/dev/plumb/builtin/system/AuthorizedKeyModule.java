@@ -5,6 +5,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.host.files.FileCommands;
+import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
@@ -23,6 +24,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.ShowsLines;
@@ -44,6 +46,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
+import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
@@ -63,7 +66,8 @@ import java.util.stream.Stream;
 
 /** Manages the SSH keys that a user can log in with. */
 public final class AuthorizedKeyModule
-    implements TaskModule<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
+    implements DiffersFromAnsible<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
+        TaskModule<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
         Reversible<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
         ExplainsChange<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
         Restorer,
@@ -246,6 +250,27 @@ public final class AuthorizedKeyModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "authorized_key", Spec.class, "Manages the SSH keys that a user can log in with.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, Found found) {
+    if (!spec.manageDir() || !found.folder() || !(plan(spec, found) instanceof Plan.Needed)) {
+      return NONE;
+    }
+    RemotePath directory = found.path().orElseThrow().parent();
+    Permissions wanted =
+        new Permissions(
+            Optional.of(ModeChange.of("0700")), Optional.of(spec.user()), Optional.empty());
+    return FileEntry.probeFollowingLinks(directory.value())
+        .map(
+            entry ->
+                Optional.of(
+                        "Ansible gives %s to %s, with the mode 0700; plumb leaves the directory as it is. Add a task with the module file, or set \"manage_dir: false\"."
+                            .formatted(directory, spec.user()))
+                    .filter(
+                        _ ->
+                            entry instanceof FileEntry.Present present
+                                && !wanted.changes(directory, present).isEmpty()));
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -30,7 +31,8 @@ import java.util.stream.Collectors;
 
 /** Loads and unloads kernel modules, at once and for later boots. */
 public final class ModprobeModule
-    implements TaskModule<ModprobeModule.Spec, ModprobeModule.State>,
+    implements DiffersFromAnsible<ModprobeModule.Spec, ModprobeModule.State>,
+        TaskModule<ModprobeModule.Spec, ModprobeModule.State>,
         ChangesFiles<ModprobeModule.Spec>,
         ShowsLines<ModprobeModule.Spec, ModprobeModule.State> {
 
@@ -98,10 +100,35 @@ public final class ModprobeModule
       tr - _ <"$b" | grep -q "/$n[.]ko"
       """;
 
+  static final String OTHER_FILES =
+      """
+      # other files that name
+      for f in "$2"/*.conf ${3:+"$3"/*.conf}; do
+        [ "${f##*/}" = "$1.conf" ] || grep -lsE "^[[:space:]]*(options +$1 .*|$1[[:space:]]*(#.*)?)\\$" "$f"
+      done
+      exit 0
+      """;
+
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "modprobe", Spec.class, "Loads and unloads kernel modules, at once and for later boots.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, State found) {
+    if (spec.persistent() == Persistence.DISABLED) {
+      return NONE;
+    }
+    String loads = spec.persistent() == Persistence.ABSENT ? "/etc/modules-load.d" : "";
+    return Probe.output(Command.shell(OTHER_FILES, spec.name(), "/etc/modprobe.d", loads))
+        .map(files -> files.lines().findFirst())
+        .map(
+            first ->
+                first.map(
+                    file ->
+                        "%s names the module too. Ansible comments out that line; plumb edits only the files that have the module's name. Remove the line with lineinfile."
+                            .formatted(file)));
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.module.internal.NewThing;
 import dev.plumb.remote.Command;
@@ -49,7 +50,8 @@ import java.util.stream.Stream;
 
 /** Manages users. A property that the task does not mention is left unchanged. */
 public final class UserModule
-    implements NeedsPrograms<UserSpec, UserState>,
+    implements DiffersFromAnsible<UserSpec, UserState>,
+        NeedsPrograms<UserSpec, UserState>,
         TaskModule<UserSpec, UserState>,
         Reversible<UserSpec, UserState>,
         Restorer,
@@ -67,6 +69,25 @@ public final class UserModule
   @Override
   public ModuleInfo<UserSpec> info() {
     return ModuleInfo.of("user", UserSpec.class, "Manages users.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(UserSpec spec, UserState found) {
+    if (spec.state() == Presence.ABSENT) {
+      return NONE;
+    }
+    if (found instanceof Present user) {
+      return DiffersFromAnsible.when(
+          spec.force() && spec.sshKey().generateSshKey() && user.key().isPresent(),
+          "With \"force\", Ansible replaces the SSH key of %s in each run; plumb keeps it. To get a new key, remove its files."
+              .formatted(spec.name()));
+    }
+    return DiffersFromAnsible.when(
+        found instanceof UserState.Absent
+            && spec.password().filter(hash -> hash.reveal().isEmpty()).isPresent()
+            && !spec.passwordLock().orElse(false),
+        "With an empty \"password\", Ansible lets %1$s log in without one; plumb locks the password. To get Ansible's account, run: passwd -d %1$s"
+            .formatted(spec.name()));
   }
 
   @Override

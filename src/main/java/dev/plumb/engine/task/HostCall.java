@@ -23,6 +23,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.module.internal.ChangesFacts;
 import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.Interactive;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.ShowsVersions;
@@ -30,6 +31,7 @@ import dev.plumb.module.internal.Warns;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.ProbedCall;
+import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -88,9 +90,29 @@ record HostCall<S extends Record, T>(
             Diagnostic.warning(
                 warning.summary(), call.instance().task().location().module(), warning.detail()));
       }
+      differenceFromAnsible(state).ifPresent(warnings::add);
     }
     warnings.forEach(warning -> task.context().events().publish(new Event.Warned(warning)));
     return reading;
+  }
+
+  private Optional<Diagnostic> differenceFromAnsible(T state) {
+    if (!AnsibleRule.DIFFERENCES_WARN.appliesTo(call.instance().task().language())) {
+      return Optional.empty();
+    }
+    Probe<Optional<String>> probe = DiffersFromAnsible.of(module, call.spec(), state);
+    Reading<Optional<String>> reading =
+        probe.questions().isEmpty()
+            ? probe.read(List.of())
+            : session().queryNow(RoundTrip.Cause.DEFERRED_PROBES, call.runAs(), probe);
+    return reading instanceof Reading.Observed<Optional<String>>(Optional<String> detail)
+        ? detail.map(
+            text ->
+                Diagnostic.warning(
+                    "Result differs from Ansible's",
+                    call.instance().task().location().module(),
+                    text))
+        : Optional.empty();
   }
 
   /**

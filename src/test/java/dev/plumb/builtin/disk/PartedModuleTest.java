@@ -61,6 +61,21 @@ class PartedModuleTest {
   }
 
   @Test
+  void namesTheFlagsThatAnsibleWouldTurnOff() {
+    String task = "{device: /dev/vdb, number: 1, state: present, label: gpt, flags: %s}";
+    Disk disk =
+        new Disk("gpt", List.of(new Partition(1, "", "", "", "", "", List.of("boot", "esp"))));
+
+    assertThat(difference(task.formatted("[lvm]"), disk)).contains("plumb keeps boot, esp");
+    assertThat(difference(task.formatted("[esp]"), disk)).doesNotContain("Ansible");
+    assertThat(difference(task.formatted("[]"), disk)).doesNotContain("Ansible");
+  }
+
+  private String difference(String task, Disk disk) {
+    return new PartedModule().difference(parted.read(task), disk).read(List.of()).toString();
+  }
+
+  @Test
   void destroysNoOtherTable() {
     String task = "{device: /dev/vdb, number: 1, state: present}";
 

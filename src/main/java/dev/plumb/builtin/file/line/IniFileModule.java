@@ -1,7 +1,9 @@
 package dev.plumb.builtin.file.line;
 
+import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.EditedFile;
+import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -14,6 +16,8 @@ import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.DiffersFromAnsible;
+import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.List;
@@ -21,7 +25,9 @@ import java.util.Optional;
 
 /** Manages an option or a section of an INI file. */
 public final class IniFileModule
-    implements TextFileModule<IniFileModule.Spec>, Creation.Source<IniFileModule.Spec, EditedFile> {
+    implements DiffersFromAnsible<IniFileModule.Spec, EditedFile>,
+        TextFileModule<IniFileModule.Spec>,
+        Creation.Source<IniFileModule.Spec, EditedFile> {
 
   record Spec(
       @Arg(doc = "The file to edit.", example = "/etc/php/php.ini", aliases = "dest")
@@ -132,6 +138,22 @@ public final class IniFileModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("ini_file", Spec.class, "Manages an option or a section of an INI file.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, EditedFile found) {
+    if (spec.follow()
+        || found.text() instanceof TextFile.Missing
+        || !(plan(spec, found) instanceof Plan.Needed)) {
+      return NONE;
+    }
+    return FileEntry.probe(spec.path().value())
+        .map(
+            entry ->
+                Optional.of(
+                        "%s is a symbolic link. Ansible replaces it with a file; plumb edits the file to which it leads. To get that with both, set \"follow: true\"."
+                            .formatted(spec.path()))
+                    .filter(_ -> entry instanceof FileEntry.Link));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.line;
 
+import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFileModule;
@@ -7,6 +8,8 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.DiffersFromAnsible;
+import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -16,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,7 +27,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Manages the host keys that ssh trusts. */
-public final class KnownHostsModule implements TextFileModule<KnownHostsModule.Spec> {
+public final class KnownHostsModule
+    implements DiffersFromAnsible<KnownHostsModule.Spec, EditedFile>,
+        TextFileModule<KnownHostsModule.Spec> {
 
   record Spec(
       @Arg(
@@ -154,6 +160,18 @@ public final class KnownHostsModule implements TextFileModule<KnownHostsModule.S
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("known_hosts", Spec.class, "Manages the host keys that ssh trusts.");
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, EditedFile found) {
+    String text = text(spec, found.text());
+    Set<String> kept = edit(spec, text).lines().collect(Collectors.toSet());
+    return DiffersFromAnsible.when(
+        spec.state() == Presence.PRESENT
+            && text.lines().filter(line -> !kept.contains(line)).count()
+                > Line.withKeys(spec.key().orElse("")).size(),
+        "%s has several keys of this type for %s. Ansible replaces the first one; plumb replaces all. List each key that must stay in \"key\"."
+            .formatted(spec.path(), spec.name()));
   }
 
   @Override

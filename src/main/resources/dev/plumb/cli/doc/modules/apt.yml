@@ -12,7 +12,7 @@ returns:
   stdout, stderr: What apt-get printed; also as `stdout_lines` and `stderr_lines`.
 differences:
   - An interrupted installation is finished, which is a change. Ansible fails until somebody runs `dpkg --configure -a`.
-  - A pattern, or a task with `only_upgrade`, marks no package as installed manually.
+  - A pattern, or a task with `only_upgrade`, marks no package as installed manually. Ansible content gets a warning where that matters.
   - A check of `upgrade` compares with the package lists that the host has.
   - In Ansible content, a check of a task that only updates the package lists is ok if the host has lists; Ansible always reports a change.
 unsupported:

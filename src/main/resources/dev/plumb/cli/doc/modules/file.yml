@@ -4,11 +4,11 @@ returns:
   mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
   src: What a link leads to.
 differences:
-  - "`owner` and `group` of a link apply to the link itself, `mode` to its target."
+  - "`owner` and `group` of a link apply to the link itself, `mode` to its target. Ansible content gets a warning where that matters."
   - A link needs `src`, unless it exists and the task sets its mode, owner or group.
   - "`state: absent` refuses directories that the system needs, such as `/etc`, and leaves other file systems below the path alone."
   - "`attributes` cannot be combined with `recurse`, and the SELinux context `_default` is refused on a host with SELinux: run `restorecon`."
-  - With `recurse`, links in the directory are not followed.
+  - With `recurse`, links in the directory are not followed. Ansible content gets a warning where that matters.
   - With `attributes`, an immutable file is changed too, and gets its attributes again. Removing an attribute that the file lacks is no change.
   - For the state `hard`, a relative `src` is resolved from the directory of the link.
 examples: |

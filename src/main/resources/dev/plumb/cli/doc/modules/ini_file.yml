@@ -6,7 +6,7 @@ returns:
   backup_file: With backup, the path of the old content.
 differences:
   - The file keeps its byte order mark and its line endings.
-  - A symbolic link at `path` is always followed.
+  - A symbolic link at `path` is always followed. Ansible content gets a warning where that matters.
   - A value must be one line.
   - Only lines that the task is about change. Duplicates of other options, a missing last line ending and bytes that are not UTF-8 stay.
   - A new file begins with an empty line only in Ansible content. Outside it, an absent option without a value is removed even with `exclusive` off.

@@ -1,5 +1,5 @@
 differences:
-  - All keys of the same type and marker are replaced. Ansible replaces the first one, even that of a `@cert-authority`.
+  - All keys of the same type and marker are replaced. Ansible replaces the first one, even that of a `@cert-authority`. Ansible content gets a warning where that matters.
 examples: |
   - name: trust the key of a code host
     known_hosts:

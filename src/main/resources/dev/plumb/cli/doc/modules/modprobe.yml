@@ -1,2 +1,2 @@
 differences:
-  - Only the files that have the name of the module are edited.
+  - Only the files that have the name of the module are edited. Ansible content gets a warning where that matters.

@@ -3,7 +3,6 @@ returns:
 differences:
   - The task compares the mounted file system too. It replaces one with another source, and remounts one that lacks a flag of `opts`, such as `noexec`.
   - fstab is written after the mount has succeeded. With `nofail` and a missing device, `mounted` fails; use `present`.
-  - "`boot: false` also adds `noauto` to the option `defaults`."
 examples: |
   - name: mount a disk now and at every boot
     mount:

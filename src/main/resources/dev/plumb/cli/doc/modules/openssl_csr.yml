@@ -6,7 +6,7 @@ returns:
   csr: With return_content, the request.
 differences:
   - "Outside Ansible content, another order of the names or of the parts of the subject is a difference."
-  - A passphrase for a key that has none is no error. A request that is removed gets no backup.
+  - A passphrase for a key that has none is no error. A request that is removed gets no backup. Ansible content gets a warning where that matters.
 unsupported:
   privatekey_content: "Keys are read from files on the host, and stay there: use copy."
   version: Requests have only version 1.

@@ -8,7 +8,7 @@ returns:
 differences:
   - A key that cannot be read is replaced only with `force`, `always`, or `backup`, which keeps it.
   - "Outside Ansible content, a new key is in PKCS #8 unless `format` is set, and a key without a passphrase stays so. In Ansible content it gets the passphrase; Ansible replaces it."
-  - A key that is removed gets no backup.
+  - A key that is removed gets no backup. Ansible content gets a warning where that matters.
 unsupported:
   format=raw: openssl cannot read such a file.
 examples: |

@@ -10,7 +10,7 @@ returns:
   src: The name of the template.
 differences:
   - A replaced file keeps its access control list, extended attributes and SELinux label. In a directory that other users can write to, it keeps them only if its owner stays the same.
-  - Line endings of the template stay unless `newline_sequence` is set.
+  - Line endings of the template stay unless `newline_sequence` is set. Ansible content gets a warning where that matters.
   - Into a directory, the file is named without `.ftl`.
 examples: |
   - name: configuration from the template templates/nginx.conf.ftl

@@ -6,9 +6,9 @@ returns:
   ssh_key_file, ssh_public_key, ssh_fingerprint: "With `generate_ssh_key`: the key."
   stdout, stderr: What useradd and its siblings printed.
 differences:
-  - "`force` does not replace an SSH key. Remove its files to get a new one."
+  - "`force` does not replace an SSH key. Remove its files to get a new one. Ansible content gets a warning where that matters."
   - A `password` that is not a hash is refused; Ansible writes it to `/etc/shadow` with a warning.
-  - A new user with an empty password is locked. `name` must not be a number.
+  - A new user with an empty password is locked. Ansible content gets a warning where that matters. `name` must not be a number.
   - An ID that is in use is reported before any change.
   - Paths are written without repeated and trailing slashes. SSH keys are created and read as the user; root only creates their directory, if the user cannot.
   - It calls the programs of the package `shadow`; on Alpine, install that first.

@@ -6,7 +6,7 @@ returns:
   certificate: With return_content, the certificate.
   serial_number, notBefore, notAfter: Its number and its period.
 differences:
-  - A passphrase for a key that has none is no error. A certificate that is removed gets no backup.
+  - A passphrase for a key that has none is no error. A certificate that is removed gets no backup. Ansible content gets a warning where that matters.
   - "With `ownca`, `privatekey_path` is ignored: the request has the public key."
 unsupported:
   csr_content, privatekey_content, ownca_content, ownca_privatekey_content: "Keys and requests are read from files on the host, and stay there: use copy."

@@ -1,0 +1,101 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.Needs;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Ansible content gets a warning if, and only if, Ansible would leave another host. */
+@Tag("slow")
+class DifferencesFromAnsibleTest {
+
+  private static final String WARNING = "Result differs from Ansible's";
+  private static final String KEY =
+      "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFh";
+
+  private final Path folder;
+  private final Project project;
+
+  DifferencesFromAnsibleTest(@TempDir Path folder) {
+    this.folder = folder;
+    project = new Project(folder);
+    Needs.programs("git", "openssl");
+  }
+
+  private String check(String preparation, String task, String... options) throws IOException {
+    Process shell = new ProcessBuilder("sh", "-ec", preparation).directory(folder.toFile()).start();
+    assertThat(shell.onExit().join().exitValue()).isZero();
+    String tasks =
+        "- "
+            + task.replace("~", folder + "/")
+                .replace("KEY", KEY)
+                .replace("SELF", System.getProperty("user.name"));
+    assertThat(project.run("check", tasks, options)).as(project::output).isIn(0, 2);
+    return project.output();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          touch f | file: {path: ~l, src: ~f, state: link, owner: daemon} | to which the link leads
+          touch f | file: {path: ~l, src: ~f, state: link, owner: daemon, follow: false} |
+          touch f | file: {path: ~l, src: ~f, state: link, owner: SELF} |
+          mkdir d; touch f; ln -s ../f d | file: {path: ~d, state: directory, recurse: true, owner: daemon} | follows links out of
+          mkdir d; touch f; ln -s ../f d | file: {path: ~d, state: directory, recurse: true, mode: '0750'} | follows links out of
+          mkdir d; touch f; ln -s ../f d | file: {path: ~d, state: directory, recurse: true, owner: SELF} |
+          mkdir d; touch d/f; ln -s f d/l; ln -s ../no d | file: {path: ~d, state: directory, recurse: true, owner: daemon} |
+          mkdir -m 755 d | authorized_key: {user: SELF, key: KEY, path: ~d/keys} | with the mode 0700
+          mkdir -m 700 d | authorized_key: {user: SELF, key: KEY, path: ~d/keys} |
+          mkdir -m 755 d | authorized_key: {user: SELF, key: KEY, path: ~d/keys, manage_dir: false} |
+          touch f; ln -s f l | ini_file: {path: ~l, section: a, option: b, value: c} | is a symbolic link
+          touch f; ln -s f l | ini_file: {path: ~l, section: a, option: b, value: c, follow: true} |
+          touch f | ini_file: {path: ~f, section: a, option: b, value: c} |
+          printf 'h ssh-ed25519 %s\\n' AAAA BBBB >f | known_hosts: {path: ~f, name: h, key: h KEY} | several keys
+          echo h ssh-ed25519 AAAA >f | known_hosts: {path: ~f, name: h, key: h KEY} |
+          printf 'a\\r\\nb\\r\\n' >t.j2 | template: {src: ~t.j2, dest: ~f} | end with CRLF
+          printf 'a\\r\\nb\\r\\n' >t.j2 | template: {src: ~t.j2, dest: ~f, newline_sequence: '\\r\\n'} |
+          echo a >t.j2 | template: {src: ~t.j2, dest: ~f} |
+          openssl genpkey -algorithm ed25519 -out k | openssl_privatekey: {path: ~k, state: absent, backup: true} | keeps a backup
+          touch c | x509_certificate: {path: ~c, state: absent, backup: true} | keeps a backup
+          touch c | openssl_csr: {path: ~c, state: absent, backup: true} | keeps a backup
+          touch c | openssl_csr: {path: ~c, state: absent} |
+          true | user: {name: plumb-no-such, password: ''} | locks the password
+          true | user: {name: plumb-no-such, password: '!'} |
+          """)
+  void warnsWhereTheHostWouldDiffer(String preparation, String task, String words)
+      throws IOException {
+    String output = check(preparation, task, "--ansible");
+
+    if (words == null) {
+      assertThat(output).doesNotContain(WARNING);
+    } else {
+      assertThat(output).contains(WARNING, words);
+    }
+  }
+
+  @Test
+  void warnsOfACheckoutOnAnotherBranchUnlessTheTaskNamesOne() throws IOException {
+    String clone =
+        "git init -qb main r; git -C r -c user.name=a -c user.email=a@b commit -qm a --allow-empty;"
+            + " git -C r branch next; git clone -qb next r c";
+
+    assertThat(check(clone, "git: {repo: ~r, dest: ~c}", "--ansible")).contains("default branch");
+    assertThat(check("true", "git: {repo: ~r, dest: ~c, version: main}", "--ansible"))
+        .doesNotContain(WARNING);
+  }
+
+  @Test
+  void staysSilentInAPlumbProject() throws IOException {
+    assertThat(check("touch f", "file: {path: ~l, src: ~f, state: link, owner: daemon}"))
+        .doesNotContain(WARNING);
+  }
+}
