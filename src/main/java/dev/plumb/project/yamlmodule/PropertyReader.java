@@ -32,7 +32,7 @@ final class PropertyReader {
   private PropertyReader() {}
 
   static List<PropertyDeclaration> read(ModuleFields file) {
-    if (file.mapping("properties").map().isEmpty()) {
+    if (file.mapping("properties").map().isEmpty() && !file.has("expects")) {
       file.problem(
           "Missing key",
           file.place("properties"),
