@@ -4,6 +4,9 @@
     update_cache: true
     install_recommends: false
 
+- name: verify the files of gpg
+  package_files: {name: [gpg]}
+
 - name: create the directory of the backup
   file: {path: "${backup_dir}", state: directory, owner: root, mode: '0700'}
 

@@ -40,3 +40,8 @@
       {"destination": host, "protocol": "tcp", "destination_ports": cluster_tcp_ports + cluster_random_ports, "syn": "match", "jump": "DROP"})
       + cluster_ports_between_pools
       + cluster_ports_pools?map(pool -> {"source": "!" + pool, "destination": pool, "ctstate": ["NEW"], "jump": "DROP"})}
+
+- name: look for rules that cut off a port
+  blocking_rules:
+    host: ${inventory_hostname}
+    ports: ${cluster_tcp_ports + (group_names?seq_contains("proxy") && bool(http_proxy_public))?then(["" + http_proxy_port], [])}
