@@ -196,6 +196,12 @@ final class ApplyHistory {
     return last(now, entry -> isOfThing(entry, now));
   }
 
+  /** Returns whether another declaration was applied to the things of this one. */
+  boolean hasOtherOfThing(Declaration now) {
+    return last(now, entry -> isOfThing(entry, now) && !entry.digest().equals(now.digest()))
+        .isPresent();
+  }
+
   private static boolean isOfThing(AppliedCall entry, Declaration now) {
     return now.any(
         entry.declaration(),

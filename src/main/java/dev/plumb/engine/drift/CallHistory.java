@@ -19,7 +19,7 @@ record CallHistory(DriftTracker.Call call, Declarations declarations, RecordWrit
   /** Returns whether the call is new, and another one has managed its thing. */
   boolean isSuccessor() {
     Declaration now = declarations.asIn(record(), call.subject());
-    return isNew(now) && record().lastOfThing(now).isPresent();
+    return isNew(now) && record().hasOtherOfThing(now);
   }
 
   /**

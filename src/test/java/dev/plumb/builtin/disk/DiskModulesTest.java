@@ -1,11 +1,14 @@
 package dev.plumb.builtin.disk;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.plumb.change.Plan;
 import dev.plumb.change.Plan.CheckVerdict;
 import dev.plumb.host.text.MountEntry;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.value.Bytes;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +59,28 @@ class DiskModulesTest {
         line in /etc/fstab: another one -> absent
           write /etc/fstab (empty)
         """);
+  }
+
+  @Test
+  void warnsOfWhatARemountKeeps() {
+    var mounted =
+        found(
+            "one /a tmpfs size=1m,nr_inodes=9 0 0\n",
+            Mounted.Source.UNKNOWN,
+            "one /a tmpfs rw,size=1024k,nr_inodes=9");
+    Function<String, List<String>> warnings =
+        arguments ->
+            new MountModule()
+                    .warnings(mount.read("{path: /a, state: mounted, " + arguments + "}"), mounted)
+                    .stream()
+                    .map(warning -> warning.detail().replaceAll(".* former (.*) until .*", "$1"))
+                    .toList();
+
+    assertThat(warnings.apply("src: one, fstype: tmpfs, opts: 'size=2m,nr_inodes=9'")).isEmpty();
+    assertThat(warnings.apply("src: one, fstype: tmpfs, opts: size=1m"))
+        .containsExactly("option nr_inodes");
+    assertThat(warnings.apply("src: two, fstype: tmpfs")).containsExactly("source");
+    assertThat(warnings.apply("src: one, fstype: ramfs")).containsExactly("type");
   }
 
   @Test
