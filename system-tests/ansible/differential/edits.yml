@@ -882,6 +882,7 @@ modules:
       policy: [drop, accept, {table: mangle, chain: FORWARD, name: genNN, show: iptables -t mangle -S FORWARD}]
       position: [first, last, {table: raw, chain: OUTPUT, name: genNN, prepare: iptables -t raw -A OUTPUT -j ACCEPT, show: iptables -t raw -S OUTPUT | cat -n}]
       persist: [false, true]
+    at creation: [persist]
     names: [table, ip_version, backend, chain, name]
     steers: [wait_seconds, allow_lockout_risk, lockout_timer]
 
@@ -892,6 +893,7 @@ modules:
       name: [genNN, genNNb]
       state: [present, absent]
       persist: [false, true]
+    at creation: [persist]
     names: [name]
 
   network_link:
@@ -909,13 +911,14 @@ modules:
       mtu: [1400, 1300]
       addresses: [[10.6.OCTET.1/25], [10.6.OCTET.129/25]]
       master: [genNNa, genNNb, {type: veth, peer: genNNp, prepare: ip link add genNNa type bridge; ip link add genNNb type bridge}]
-      ports: [[genNNa], [genNNb], {prepare: ip link add genNNa type veth peer genNNb}]
+      ports: [[genNNa], [genNNb], {prepare: ip link add genNNa type veth peer genNNb, stays: true}]
       stp: [false, true]
-      peer: [genNNa, genNNb, {type: veth}]
+      peer: [genNNa, genNNb, {type: veth, stays: true}]
       peer_namespace: [genNN, genNNb, &pair {type: veth, peer: genNNp, prepare: ip netns add genNN; ip netns add genNNb}]
       peer_addresses: [[10.6.OCTET.1/25], [10.6.OCTET.129/25], *pair]
       namespace: [genNN, genNNb, {prepare: ip netns add genNN; ip netns add genNNb}]
       persist: [false, true]
+    at creation: [persist]
     names: [name, namespace]
     steers: [allow_lockout_risk, lockout_timer]
     lab: [parent, id, mode]

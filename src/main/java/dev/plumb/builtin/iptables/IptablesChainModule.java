@@ -1,5 +1,6 @@
 package dev.plumb.builtin.iptables;
 
+import dev.plumb.module.internal.Creation;
 import dev.plumb.builtin.iptables.TableState.Chain;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
@@ -37,7 +38,7 @@ import java.util.Optional;
 public final class IptablesChainModule
     implements TaskModule<IptablesChainSpec, IptablesChainModule.ObservedChain>,
         Reversible<IptablesChainSpec, IptablesChainModule.ObservedChain>,
-        Restorer {
+        Restorer, Creation.Source<IptablesChainSpec, IptablesChainModule.ObservedChain> {
 
   /** The table, and its persistence if the task manages it. */
   record ObservedChain(
@@ -108,6 +109,11 @@ public final class IptablesChainModule
               .<Plan<ObservedChain>>map(Plan::blocked)
               .orElseGet(() -> plan(spec, found, table));
     };
+  }
+
+  @Override
+  public List<Creation> creations(IptablesChainSpec spec, ObservedChain found) {
+    return List.of(Creation.ofBootFiles("the chain " + spec.chain(), spec.persist()).identifiedBy(spec.name()));
   }
 
   /** Returns the other built-in chain that jumps to the task's separate chain, if there is one. */

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.link;
 
+import dev.plumb.module.internal.Creation;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Manages a network link in the running kernel and across reboots. */
-public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, ObservedLinks> {
+public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, ObservedLinks>, Creation.Source<NetworkLinkSpec, ObservedLinks> {
 
   /**
    * Runs each argument as a command of ip, then restores the routes that were lost with the link.
@@ -101,6 +102,11 @@ public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, Obse
     return blocked.isPresent()
         ? Plan.blocked(blocked.get())
         : withLockoutGuard(spec, found, planner);
+  }
+
+  @Override
+  public List<Creation> creations(NetworkLinkSpec spec, ObservedLinks found) {
+    return List.of(Creation.ofBootFiles("the link " + spec.name(), spec.persist()));
   }
 
   private static NamespaceState.Present present(NamespaceState links) {

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.link;
 
+import dev.plumb.module.internal.Creation;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Footprint;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
 
 /** Manages a network namespace and its loopback link, in the running kernel and across reboots. */
 public final class NetworkNamespaceModule
-    implements TaskModule<NetworkNamespaceSpec, NetworkNamespaceModule.ObservedNamespace> {
+    implements TaskModule<NetworkNamespaceSpec, NetworkNamespaceModule.ObservedNamespace>, Creation.Source<NetworkNamespaceSpec, NetworkNamespaceModule.ObservedNamespace> {
 
   /** The links of the namespace, and its persistence if the task manages it. */
   record ObservedNamespace(NamespaceState links, Optional<LinkPersistence> persistence) {}
@@ -95,6 +96,11 @@ public final class NetworkNamespaceModule
     return Plan.of(
         changes,
         new ObservedNamespace(after, found.persistence().map(kept -> kept.after(wanted, own))));
+  }
+
+  @Override
+  public List<Creation> creations(NetworkNamespaceSpec spec, ObservedNamespace found) {
+    return List.of(Creation.ofBootFiles("the namespace " + spec.name(), spec.persist()));
   }
 
   private static NetworkLink loopback() {

@@ -63,6 +63,15 @@ public record Creation(
     return new Creation(fact, fact, exists, false, remedy, List.of());
   }
 
+  /** For the argument "persist", which writes files for the next boot and removes none. */
+  public static Creation ofBootFiles(String thing, boolean persist) {
+    return of(
+            "The files that restore %s at boot exist already".formatted(thing),
+            true,
+            "To remove them, apply the task once with \"state: absent\" and \"persist: true\".")
+        .with("persist", persist, true, Found.sameIf(persist));
+  }
+
   /** For one of several things that have the same fact. */
   public Creation identifiedBy(Object part) {
     return new Creation(fact, identity + "\n" + part, exists, needsWitness, remedy, arguments);
