@@ -626,7 +626,7 @@ modules:
       mounts: [[{type: bind, source: HERE, target: /a}], [{type: bind, source: HERE, target: /a, read_only: true}]]
       published_ports: [['10NN:80', '11NN:81'], ['10NN:80']]
       default_host_ip: [127.0.0.1, 127.0.0.2, {published_ports: ['10NN:80']}]
-      networks: [[{name: genNN}], [{name: genNNb}], &networks {prepare: docker network create --subnet 10.1.OCTET.0/25 genNN; docker network create --subnet 10.1.OCTET.128/25 genNNb}]
+      networks: [[{name: genNN}], [{name: genNNb}], &networks {show: "docker inspect genNN | jq '.[].NetworkSettings.Networks | keys'", prepare: docker network create --subnet 10.1.OCTET.0/25 genNN; docker network create --subnet 10.1.OCTET.128/25 genNNb}]
       networks_cli_compatible: [true, false, {<<: *networks, networks: [{name: genNN}]}]
       network_mode: [host, none]
       restart_policy: [always, 'no']
@@ -661,7 +661,7 @@ modules:
       log_driver: [json-file, none]
       log_options: [{max-size: 1m, max-file: '2'}, {max-size: 1m}, {log_driver: json-file}]
       etc_hosts: [{a: 127.0.0.2}, {a: 127.0.0.3}]
-      exposed_ports: [['80', '81'], ['80']]
+      exposed_ports: [['80', '81'], ['80'], {show: "docker inspect -f '{{.Config.ExposedPorts}}' genNN"}]
       publish_all_ports: [false, true]
       auto_remove: [false, true]
       interactive: [false, true]
@@ -733,7 +733,7 @@ modules:
 
   docker_network:
     task: {name: genNN, ipam_config: [{subnet: 10.5.OCTET.0/24}]}
-    show: for name in genNN genNNb; do docker network inspect $name | facts $name | grep -vE 'Id=|Created=|vxlanid|Containers.*(ID|Address)=' | sed -E 's/[0-9a-f]{64}//'; done
+    show: for name in genNN genNNb; do docker network inspect $name | facts $name | grep -vE 'Id=|Created=|Gateway=|vxlanid|Containers.*(ID|Address)=' | sed -E 's/[0-9a-f]{64}//'; done
     edits:
       name: [genNN, genNNb, {ipam_config: null, config_only: true}]
       state: [present, absent]

@@ -1,6 +1,5 @@
 package dev.plumb.builtin.iptables;
 
-import dev.plumb.module.internal.Creation;
 import dev.plumb.builtin.iptables.TableState.Chain;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
@@ -13,6 +12,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
@@ -38,7 +38,8 @@ import java.util.Optional;
 public final class IptablesChainModule
     implements TaskModule<IptablesChainSpec, IptablesChainModule.ObservedChain>,
         Reversible<IptablesChainSpec, IptablesChainModule.ObservedChain>,
-        Restorer, Creation.Source<IptablesChainSpec, IptablesChainModule.ObservedChain> {
+        Restorer,
+        Creation.Source<IptablesChainSpec, IptablesChainModule.ObservedChain> {
 
   /** The table, and its persistence if the task manages it. */
   record ObservedChain(
@@ -113,7 +114,9 @@ public final class IptablesChainModule
 
   @Override
   public List<Creation> creations(IptablesChainSpec spec, ObservedChain found) {
-    return List.of(Creation.ofBootFiles("the chain " + spec.chain(), spec.persist()).identifiedBy(spec.name()));
+    return List.of(
+        Creation.ofBootFiles("the chain " + spec.chain(), spec.persist())
+            .identifiedBy(spec.name()));
   }
 
   /** Returns the other built-in chain that jumps to the task's separate chain, if there is one. */

@@ -42,7 +42,8 @@ record IptablesChainSpec(
             defaultValue = "first")
         Position position,
     @Arg(
-            doc = "Whether the chain is restored at boot, from a file in /etc/plumb/iptables. Files from an earlier apply stay; that edit gets a warning.",
+            doc =
+                "Whether the chain is restored at boot, from a file in /etc/plumb/iptables. Files from an earlier apply stay; that edit gets a warning.",
             defaultValue = "true")
         boolean persist,
     LockoutOptions risk)

@@ -1,6 +1,5 @@
 package dev.plumb.builtin.link;
 
-import dev.plumb.module.internal.Creation;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
@@ -12,6 +11,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -24,7 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Manages a network link in the running kernel and across reboots. */
-public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, ObservedLinks>, Creation.Source<NetworkLinkSpec, ObservedLinks> {
+public final class NetworkLinkModule
+    implements TaskModule<NetworkLinkSpec, ObservedLinks>,
+        Creation.Source<NetworkLinkSpec, ObservedLinks> {
 
   /**
    * Runs each argument as a command of ip, then restores the routes that were lost with the link.

@@ -1,6 +1,5 @@
 package dev.plumb.builtin.link;
 
-import dev.plumb.module.internal.Creation;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Footprint;
@@ -9,6 +8,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.state.Probe;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 
 /** Manages a network namespace and its loopback link, in the running kernel and across reboots. */
 public final class NetworkNamespaceModule
-    implements TaskModule<NetworkNamespaceSpec, NetworkNamespaceModule.ObservedNamespace>, Creation.Source<NetworkNamespaceSpec, NetworkNamespaceModule.ObservedNamespace> {
+    implements TaskModule<NetworkNamespaceSpec, NetworkNamespaceModule.ObservedNamespace>,
+        Creation.Source<NetworkNamespaceSpec, NetworkNamespaceModule.ObservedNamespace> {
 
   /** The links of the namespace, and its persistence if the task manages it. */
   record ObservedNamespace(NamespaceState links, Optional<LinkPersistence> persistence) {}

@@ -10,7 +10,8 @@ record NetworkNamespaceSpec(
     @Arg(doc = "Whether the namespace exists.", example = "absent", defaultValue = "present")
         Presence state,
     @Arg(
-            doc = "Whether the namespace is restored at boot, by a unit that plumb installs. Files from an earlier apply stay; that edit gets a warning.",
+            doc =
+                "Whether the namespace is restored at boot, by a unit that plumb installs. Files from an earlier apply stay; that edit gets a warning.",
             defaultValue = "true")
         boolean persist)
     implements StatesEffects {

@@ -34,7 +34,7 @@ final class CreationNotes {
   private final Set<String> things = new HashSet<>();
 
   /** The notes of each spec, until its call has succeeded. */
-  private final Map<Record, List<Runnable>> pending = new IdentityHashMap<>();
+  private final IdentityHashMap<Record, List<Runnable>> pending = new IdentityHashMap<>();
 
   CreationNotes(RecordWriter writer) {
     this.writer = writer;
