@@ -45,6 +45,18 @@ class ModuleFileTest {
     assertThat(modules.getFirst().argReader().args().getFirst().required()).isTrue();
   }
 
+  @Test
+  void readsAModuleThatOnlyWarns() throws IOException {
+    String file =
+        """
+        doc: Warns of a thing.
+        probes: {thing: {stat: /srv/thing}}
+        expects: [{that: thing.exists, message: It is missing.}]
+        """;
+
+    assertThat(read(Map.of("thing.yml", file))).hasSize(1);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
