@@ -28,6 +28,7 @@ class Project:
     under: str = "."
     inventory: str = "."
     groups: list[str] = field(default_factory=list)
+    others: dict[str, str] = field(default_factory=dict)
     variables: dict[str, Any] = field(default_factory=dict)
     settings: dict[str, Any] = field(default_factory=dict)
     without: list[str] = field(default_factory=list)

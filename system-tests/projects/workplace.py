@@ -47,11 +47,13 @@ class Workplace:
         self.commit()
 
     def inventory_of(self, host: Host, **variables: Any) -> str:
-        """Writes an inventory with only that host, beside the project's variables."""
+        """Writes an inventory with that host and the project's others, beside the project's variables."""
         file = Path(self.project.inventory, f"lab-{host.name}.yml")
-        own = self.project.variables | host.lab.variables(host.name) | {"ansible_user": host.user} | variables
+        hosts = {name: self.project.variables | host.lab.variables(name) | {"ansible_user": host.user} | variables for name in (host.name, *self.project.others)}
         groups: dict[str, Any] = {group: {"hosts": {host.name: {}}} for group in self.project.groups}
-        (self.top / file).write_text(yaml.safe_dump({"all": {"hosts": {host.name: own}, "children": groups}}))
+        for name, group in self.project.others.items():
+            groups.setdefault(group, {"hosts": {}})["hosts"][name] = {}
+        (self.top / file).write_text(yaml.safe_dump({"all": {"hosts": hosts, "children": groups}}))
         return str(file)
 
     def protect(self) -> None:
