@@ -201,7 +201,10 @@ public final class EngineRun {
       }
       boolean moreBatches = i + 1 < plays.size() && plays.get(i + 1).target().equals(play.target());
       List<PlayRun> following = plays.subList(i + 1, plays.size());
-      play.run(moreBatches, batch -> follower.afterRollingBatch(batch, play, following));
+      play.run(
+          moreBatches,
+          batch -> follower.afterRollingBatch(batch, play, following),
+          hosts -> follower.beforeReturn(hosts, play, following));
       if (vars.cachesFacts() && !context.interruption().isRequested()) {
         context.facts().gatherUnused(play.hosts(), play.target().play());
       }
@@ -386,6 +389,11 @@ public final class EngineRun {
     found.ifPresent(answers -> healthAfterUndo.put(host, answers));
     undone.put(host, remaining);
     notUndone.remove(host);
+  }
+
+  /** Notes for the summary that the failures of other hosts keep some from their turn. */
+  public void noteNotAttempted(List<HostName> hosts) {
+    notAttempted.addAll(hosts);
   }
 
   /** Notes for the summary that a host keeps changes which a command can take back. */

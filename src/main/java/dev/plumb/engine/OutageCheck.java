@@ -296,6 +296,16 @@ public final class OutageCheck {
         .findFirst();
   }
 
+  /** Brings the former containers of some hosts back, although the new ones may run. */
+  public void composeAgain(List<HostRun> hosts) {
+    List<ChangedMachine> machines =
+        context.services().changedBy(EngineRun.names(hosts)).stream()
+            .filter(machine -> isReachable(machine) && !context.interruption().isRequested())
+            .filter(machine -> hosts.containsAll(hosts(machine.changers())))
+            .toList();
+    context.executor().runUntilBlocked(machines, ChangedMachine::composeAgain);
+  }
+
   /** Starts the services that an undo has left down, and finds out which are back. */
   public void afterUndo(List<HostRun> hosts, Play play) {
     List<ChangedMachine> machines =

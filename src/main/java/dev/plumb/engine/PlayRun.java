@@ -41,6 +41,8 @@ public final class PlayRun {
   private final TaskContext context;
   private final BatchFailures failures;
   private final RollingRun rolling;
+  private final Draining draining = new Draining();
+  private Consumer<List<HostRun>> beforeReturn = _ -> {};
 
   /** Has the hosts of the innermost batch. */
   private TaskRunner runner;
@@ -81,6 +83,10 @@ public final class PlayRun {
     return hosts;
   }
 
+  public Draining draining() {
+    return draining;
+  }
+
   /** Returns whether the play ended early, for other batches as well. */
   boolean playEnded() {
     return playEnded;
@@ -117,8 +123,11 @@ public final class PlayRun {
   /**
    * @param moreBatches whether the play continues with other hosts
    * @param between can fail the hosts of a batch of a block, before the next batch begins
+   * @param beforeReturn can fail hosts that only have to return to their balancer
    */
-  void run(boolean moreBatches, Consumer<RollingBatch> between) {
+  void run(
+      boolean moreBatches, Consumer<RollingBatch> between, Consumer<List<HostRun>> beforeReturn) {
+    this.beforeReturn = beforeReturn;
     rolling.judgeWith(between);
     run(play.name(), moreBatches);
   }
@@ -212,6 +221,13 @@ public final class PlayRun {
 
       TaskInstance instance = tasks.get(next++);
       List<HostRun> among = pass.ofHandlers() ? notified(instance, pass.hosts()) : pass.hosts();
+      List<HostRun> returning = draining.returnedBy(instance, among);
+      if (!returning.isEmpty()
+          && pass.endsPlay()
+          && (pass.ofHandlers() || Draining.leaveHostAlone(tasks.subList(next, tasks.size())))) {
+        beforeReturn.accept(
+            returning.stream().filter(host -> runs(instance, host) && isFinished(host)).toList());
+      }
       among.forEach(host -> host.reach(instance, handlers.all()));
       List<HostRun> on = among.stream().filter(host -> runs(instance, host)).toList();
       var includes = instance.task().location().includes();
@@ -232,7 +248,13 @@ public final class PlayRun {
               .map(include -> runner.readAgain(include, instance, on))
               .orElseGet(() -> runner.run(instance, on)),
           pass.endsPlayAt(tasks, next));
+      draining.after(instance, on);
     }
+  }
+
+  /** A batch of a block is judged by itself. */
+  private boolean isFinished(HostRun host) {
+    return host.batch().isEmpty() && handlers.all().stream().noneMatch(host.handlers()::isNotified);
   }
 
   private void roll(RollingPart part, Pass pass, Set<EarlyRead<?>> begun) {

@@ -1,5 +1,6 @@
 package dev.plumb.engine;
 
+import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.value.HostName;
 import java.util.List;
@@ -32,6 +33,9 @@ public interface RunFollower {
    * @param play the one that is running
    */
   void afterRollingBatch(RollingBatch batch, PlayRun play, List<PlayRun> later);
+
+  /** Fails those of some hosts that a task must not return to their balancer. */
+  void beforeReturn(List<HostRun> hosts, PlayRun play, List<PlayRun> later);
 
   /** Called after the last batch, also if the run has stopped early. */
   void afterPlays(List<PlayRun> plays);

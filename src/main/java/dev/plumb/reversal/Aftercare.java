@@ -224,6 +224,11 @@ public final class Aftercare implements RunFollower {
   }
 
   @Override
+  public void beforeReturn(List<HostRun> hosts, PlayRun play, List<PlayRun> later) {
+    protection.beforeReturn(hosts, play, later);
+  }
+
+  @Override
   public void afterPlays(List<PlayRun> plays) {
     protection.afterPlays(plays);
     if (isSafeApply() && !plays.isEmpty()) {

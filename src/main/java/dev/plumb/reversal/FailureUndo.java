@@ -91,6 +91,11 @@ final class FailureUndo {
     return remaining.containsKey(host.name());
   }
 
+  /** Returns whether the undo of a host has reached its end. */
+  boolean isRestored(HostRun host) {
+    return isUndone(host) && restored.contains(host.name());
+  }
+
   /**
    * Returns whether a failed host works, as far as its tests show, beside a change that stays. A
    * former release may not fit that.
@@ -281,6 +286,14 @@ final class FailureUndo {
                 .apart(
                     trial -> {
                       plan.run(plays, "");
+                      // No redo could make these containers again.
+                      outages.composeAgain(
+                          hosts.stream()
+                              .filter(
+                                  host ->
+                                      !host.isFailed()
+                                          && regressions.of(host).orElseThrow().isCertain())
+                              .toList());
                       redoWhereUseless(trial, work, plays);
                     }));
     hosts.stream()

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,11 +72,14 @@ final class HealthCheck {
 
     /** A site can also be in between, as in maintenance. */
     boolean hasPassed() {
-      return site.map(WebAnswers.Site::works).orElse(!hasFailed);
+      return !hasFailed && site.map(WebAnswers.Site::works).orElse(true);
     }
 
     Duration patience() {
-      return site.filter(WebAnswers.Site::mayBeStarting).isPresent() ? START_PATIENCE : PATIENCE;
+      return site.filter(each -> each.mayBeStarting() || each.cause() == WebAnswers.Cause.NO_SERVER)
+              .isPresent()
+          ? START_PATIENCE
+          : PATIENCE;
     }
   }
 
@@ -91,8 +95,7 @@ final class HealthCheck {
   /** By key: the latest answers that have failed, although they did not pass before either. */
   private final Map<String, Answer> neverPassed = new LinkedHashMap<>();
 
-  /** By the key of a task: the first answers of the sites that it has found. */
-  private final Map<String, WebAnswers> firstSites = new HashMap<>();
+  private final SiteChanges sites;
 
   /** By the key of a task: the warning about its sites, as they were when last asked. */
   private final Map<String, Diagnostic> remarks = new LinkedHashMap<>();
@@ -100,6 +103,7 @@ final class HealthCheck {
   HealthCheck(EngineRun run) {
     this.run = run;
     this.context = run.shared().tasks();
+    this.sites = new SiteChanges(run);
   }
 
   /** Finds out what passes before the first change. */
@@ -147,11 +151,31 @@ final class HealthCheck {
    * @return those that are at fault
    */
   Set<HostRun> compare(Optional<List<HostName>> only, List<HostRun> suspects, Play play) {
+    if (only.isEmpty()) {
+      sites.endPlays();
+    }
+    return compare(only, suspects, play, _ -> true);
+  }
+
+  /** Does the same for the sites of some hosts alone. Other checks may need the balancer. */
+  void compareSites(List<HostRun> hosts, Play play) {
+    if (!sites.isEmpty()) {
+      Set<HostRun> _ =
+          compare(
+              Optional.of(EngineRun.names(hosts)),
+              hosts,
+              play,
+              answer -> answer.site().isPresent());
+    }
+  }
+
+  private Set<HostRun> compare(
+      Optional<List<HostName>> only, List<HostRun> suspects, Play play, Predicate<Answer> counts) {
     if (run.health().isEmpty() || suspects.isEmpty() || context.interruption().isRequested()) {
       return Set.of();
     }
     long began = System.nanoTime();
-    List<Answer> answers = askAgain(only);
+    List<Answer> answers = askAgain(only).stream().filter(counts).toList();
     for (int pause = 1;
         deserveRetry(answers, pause == 1 ? 0 : System.nanoTime() - began);
         pause = Math.min(2 * pause, MAX_PAUSE_SECONDS)) {
@@ -159,6 +183,7 @@ final class HealthCheck {
       // A task may have failed for lack of the facts or results of other hosts.
       answers =
           askAgain(Optional.empty()).stream()
+              .filter(counts)
               .filter(
                   answer -> only.map(hosts -> hosts.contains(answer.result().host())).orElse(true))
               .toList();
@@ -203,6 +228,11 @@ final class HealthCheck {
         Stream.concat(EngineRun.names(hosts).stream(), reported.stream()).toList();
     hosts.forEach(host -> sinceUndo.put(host.name(), new HashMap<>()));
     Set<HostRun> _ = compare(Optional.of(asked), hosts, play);
+  }
+
+  /** Returns whether a health check has failed anywhere that passed before. */
+  boolean hasReported() {
+    return !reported.isEmpty();
   }
 
   /** Returns the answers of a host after its undo; empty if the playbook has no question for it. */
@@ -277,6 +307,7 @@ final class HealthCheck {
                     .run());
     List<Answer> answers = new ArrayList<>();
     Map<String, Integer> repetitions = new HashMap<>();
+    List<Runnable> ofSites = new ArrayList<>();
     for (TaskResult result : stage.results()) {
       String task =
           String.join("\n", result.host().value(), result.place().toString(), result.title());
@@ -290,10 +321,16 @@ final class HealthCheck {
         if (counts) {
           answers.add(new Answer(key, result, result.problem().isPresent(), Optional.empty()));
           Optional.ofNullable(rules.sites.get(Rules.identity(result)))
-              .ifPresent(found -> answers.addAll(ofSites(key, result, found)));
+              .ifPresent(
+                  found -> {
+                    sites.add(key, found);
+                    ofSites.add(() -> answers.addAll(ofSites(key, result, found)));
+                  });
         }
       }
     }
+    // What a balancer's answer means depends on those of its servers.
+    ofSites.forEach(Runnable::run);
     return answers;
   }
 
@@ -302,16 +339,24 @@ final class HealthCheck {
   }
 
   private List<Answer> ofSites(String task, TaskResult result, WebAnswers now) {
-    WebAnswers first = firstSites.computeIfAbsent(task, _ -> now);
+    WebAnswers first = sites.first(task, now);
     List<Answer> answers = new ArrayList<>();
     List<String> lines = new ArrayList<>();
     for (WebAnswers.Site site : now.since(first)) {
       // A site's name can come from a secret.
       WebAnswers.Site shown =
           new WebAnswers.Site(
-              site.port(), context.events().masked(site.name()), site.program(), site.answer());
+              site.port(),
+              context.events().masked(site.name()),
+              site.program(),
+              site.answer(),
+              site.cause());
       Answer answer =
-          new Answer(key(task + site.title()), result, site.isBroken(), Optional.of(shown));
+          new Answer(
+              key(task + site.title()),
+              result,
+              sites.isBroken(task, result.host(), now, site),
+              Optional.of(shown));
       answers.add(answer);
       if (!isRegression(answer)) {
         first

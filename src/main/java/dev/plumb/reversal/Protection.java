@@ -2,6 +2,7 @@ package dev.plumb.reversal;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.Draining;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.LateDeaths;
 import dev.plumb.engine.OutageCheck;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -88,8 +90,7 @@ final class Protection {
    */
   boolean afterBatch(List<PlayRun> done, List<PlayRun> later) {
     PlayRun batch = done.getLast();
-    boolean isCanary =
-        options.safe() && options.settle().endsWithEvidence() && takeCanary(batch, later);
+    boolean isCanary = hasCanaries() && takeCanary(batch, later);
     boolean isRolling = batch.target().batches().size() > 1;
     List<HostRun> hosts =
         batch.hosts().stream()
@@ -123,24 +124,54 @@ final class Protection {
     if (context.mode().check() || !outages.failsHosts()) {
       return;
     }
-    long began = System.nanoTime();
     List<PlayRun> otherPlays = otherPlays(play, later);
     List<HostRun> hosts = batch.hosts().stream().filter(host -> !host.isFailed()).toList();
     List<HostRun> finished =
         outside(otherPlays, hosts).stream().filter(batch.finished()::contains).toList();
     boolean isLast = otherPlays.isEmpty() && finished.equals(hosts);
-    boolean isCanary = options.safe() && options.settle().endsWithEvidence() && batch.isFirst();
-    Turn turn = new Turn(hosts, finished, _ -> isLast, false, isCanary, List.of(), batch.play());
-    logIn(finished, turn);
-    Settle wait = isCanary ? Settle.CANARY : options.settle();
-    Set<HostRun> suspects = new LinkedHashSet<>(hosts);
-    suspects.addAll(outages.compare(hosts, turn.isLast(), false, turn.play(), wait));
-    if (suspects.stream().noneMatch(HostRun::isFailed)) {
-      if (isCanary) {
-        awaitHealth(finished, wait.time().minusNanos(System.nanoTime() - began));
-      }
+    Turn turn =
+        new Turn(
+            hosts,
+            finished,
+            _ -> isLast,
+            false,
+            hasCanaries() && batch.isFirst(),
+            List.of(),
+            batch.play());
+    if (watch(turn, _ -> {}).stream().noneMatch(HostRun::isFailed)) {
       Set<HostRun> _ = askHealth(turn);
     }
+  }
+
+  /** Looks at the hosts of a rolling play while no client reaches them. Their batch ends later. */
+  void beforeReturn(List<HostRun> hosts, PlayRun play, List<PlayRun> later) {
+    if (context.mode().check()
+        || !outages.failsHosts()
+        || hosts.isEmpty()
+        || play.target().batches().size() == 1) {
+      return;
+    }
+    List<PlayRun> otherPlays = otherPlays(play, later);
+    List<HostRun> finished = outside(otherPlays, hosts);
+    // The end of the batch would otherwise ask the health of other hosts without the canary's wait.
+    boolean isCanary =
+        hasCanaries() && hosts.size() == play.hosts().size() && takeCanary(play, later);
+    Turn turn =
+        new Turn(
+            hosts,
+            finished,
+            _ -> otherPlays.isEmpty(),
+            false,
+            isCanary,
+            List.of(),
+            play.target().play());
+    earlier.adopt(hosts);
+    Set<HostRun> _ = watch(turn, _ -> {});
+    health.compareSites(finished.stream().filter(host -> !host.isFailed()).toList(), turn.play());
+  }
+
+  private boolean hasCanaries() {
+    return options.safe() && options.settle().endsWithEvidence();
   }
 
   private static List<PlayRun> otherPlays(PlayRun batch, List<PlayRun> later) {
@@ -241,25 +272,20 @@ final class Protection {
 
   /** Returns whether a host has failed in a way that must stop a rolling play. */
   private boolean judge(Turn turn) {
-    long began = System.nanoTime();
     Set<HostRun> byTask =
         turn.hosts().stream().filter(HostRun::isFailed).collect(Collectors.toSet());
     firewalls.compare(
         turn.hosts().stream().filter(host -> !failures.isJudged(host)).toList(), turn.play());
-    Set<HostRun> suspects = new LinkedHashSet<>(turn.hosts());
-    // The protection of the login may start sshd again. After a failure, the undo comes first.
-    logIn(
-        turn.finished().stream().filter(host -> !host.isFailed() || !options.isGuarded()).toList(),
-        turn);
-    Settle wait = turn.isCanary() ? Settle.CANARY : options.settle();
-    suspects.addAll(outages.compare(turn.hosts(), turn.isLast(), turn.isEnd(), turn.play(), wait));
-    // What fails on one host may follow from an outage on another, so that is undone first.
-    undo(failures.harmful(suspects), turn);
-    suspects.addAll(outages.awaitYoung(turn.play()));
-    undo(failures.harmful(suspects), turn);
-    if (turn.isCanary() && suspects.stream().noneMatch(HostRun::isFailed)) {
-      awaitHealth(turn.finished(), wait.time().minusNanos(System.nanoTime() - began));
-    }
+    Set<HostRun> suspects =
+        watch(
+            turn,
+            found -> {
+              // What fails on one host may follow from an outage on another, so that is undone
+              // first.
+              undo(failures.harmful(found), turn);
+              found.addAll(outages.awaitYoung(turn.play()));
+              undo(failures.harmful(found), turn);
+            });
     suspects.addAll(askHealth(turn));
     List<HostRun> failed = suspects.stream().filter(HostRun::isFailed).toList();
     FailureUndo.Selection selected = failures.select(failed, byTask);
@@ -267,6 +293,7 @@ final class Protection {
     undoOnTrial(selected.onTrial(), turn);
     logIn(failed, turn);
     undo(failures.harmful(failed), turn);
+    returnToBalancer(failed, turn);
     if (context.interruption().isRequested()) {
       // The undo is out of reach, but the next run needs a login to make it.
       failed.stream()
@@ -274,6 +301,72 @@ final class Protection {
           .forEach(this::restoreFilter);
     }
     return failed.stream().anyMatch(host -> !host.isUnreachable() || failures.hasLog(host));
+  }
+
+  /**
+   * Logs in again, and compares the services. It returns when the health checks are due.
+   *
+   * @param afterComparison gets the result so far, and can add to it
+   * @return the hosts of the turn, and those that it has found at fault
+   */
+  private Set<HostRun> watch(Turn turn, Consumer<Set<HostRun>> afterComparison) {
+    long began = System.nanoTime();
+    Set<HostRun> suspects = new LinkedHashSet<>(turn.hosts());
+    // The protection of the login may start sshd again. After a failure, the undo comes first.
+    logIn(
+        turn.finished().stream().filter(host -> !host.isFailed() || !options.isGuarded()).toList(),
+        turn);
+    Settle wait = turn.isCanary() ? Settle.CANARY : options.settle();
+    suspects.addAll(outages.compare(turn.hosts(), turn.isLast(), turn.isEnd(), turn.play(), wait));
+    afterComparison.accept(suspects);
+    if (turn.isCanary() && suspects.stream().noneMatch(HostRun::isFailed)) {
+      awaitHealth(turn.finished(), wait.time().minusNanos(System.nanoTime() - began));
+    }
+    return suspects;
+  }
+
+  /**
+   * Runs the tasks that return drained hosts, for those that work again. Handlers have run in the
+   * undo.
+   */
+  private void returnToBalancer(List<HostRun> failed, Turn turn) {
+    for (PlayRun play : turn.plays()) {
+      List<HostRun> out = play.draining().take(failed);
+      if (out.isEmpty()
+          || !options.isGuarded()
+          || Draining.returns(play.target().tasks()).isEmpty()) {
+        continue;
+      }
+      List<HostRun> healthy = out.stream().filter(this::worksAgain).toList();
+      List<HostRun> left = new ArrayList<>(out);
+      if (!healthy.isEmpty()) {
+        List<Runnable> resume = healthy.stream().map(HostRun::suspendFailure).toList();
+        run.shared()
+            .hosts()
+            .takeBack(
+                () -> context.undo().without(() -> Restorations.of(run).runReturns(play, healthy)));
+        left.removeIf(host -> !host.isFailed());
+        resume.forEach(Runnable::run);
+      }
+      if (!left.isEmpty()) {
+        context
+            .events()
+            .warn(
+                Diagnostic.warning(
+                    "Host out of its balancer",
+                    Place.NONE,
+                    "The play has taken %s out of a balancer, and has failed before the return. Remove the cause, and apply again."
+                        .formatted(HostName.join(EngineRun.names(left)))));
+      }
+    }
+  }
+
+  private boolean worksAgain(HostRun host) {
+    return failures.isRestored(host)
+        && outages.remaining(host.name()).isEmpty()
+        && !failures.regressions().stillFails(host)
+        && health.finding(host.name()).filter(found -> found.answered() == 0).isEmpty()
+        && !context.interruption().isRequested();
   }
 
   private void undo(List<HostRun> hosts, Turn turn) {
@@ -315,6 +408,11 @@ final class Protection {
     if (hosts.isEmpty() || context.interruption().isRequested()) {
       return;
     }
+    // A container that runs may be the cause of a wrong answer, but hardly of another outage.
+    outages.composeAgain(
+        hosts.stream()
+            .filter(host -> health.hasReported() || !host.tests().failure().isEmpty())
+            .toList());
     outages.afterUndo(hosts, turn.play());
     firewalls.afterUndo(hosts);
     List<HostRun> lockedOut =

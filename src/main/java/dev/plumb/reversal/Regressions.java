@@ -59,6 +59,7 @@ final class Regressions {
   private final TaskContext context;
   private final RunHosts all;
   private final Map<HostRun, Regression> found = new ConcurrentHashMap<>();
+  private final Set<HostRun> stillFailing = ConcurrentHashMap.newKeySet();
   private Optional<EngineRun> preflight = Optional.empty();
 
   Regressions(EngineRun run) {
@@ -193,7 +194,13 @@ final class Regressions {
                 .filter(test -> test.isRepeatable() && failsAlike(host, test))
                 .ifPresent(_ -> alike.add(host));
     all.takeBack(() -> context.undo().without(() -> forEachTester(hosts, repeat)));
+    stillFailing.addAll(alike);
     return hosts.stream().filter(host -> alike.contains(tester(host))).toList();
+  }
+
+  /** Returns whether the test of a host has failed alike after an undo. */
+  boolean stillFails(HostRun host) {
+    return stillFailing.contains(tester(host));
   }
 
   private boolean failsAlike(HostRun host, Regression broken) {

@@ -2,6 +2,7 @@ package dev.plumb.reversal;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.Draining;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.PlayContext;
 import dev.plumb.engine.PlayRun;
@@ -370,6 +371,18 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
           EngineRun.names(play.target().hosts()), EngineRun.names(play.hosts()), _ -> false);
       run.run(play.target().play().name(), false);
     }
+  }
+
+  /** Runs the tasks of a play that return some of its hosts to their balancer. */
+  void runReturns(PlayRun play, List<HostRun> hosts) {
+    Play definition = play.target().play();
+    vars.playHosts(
+        EngineRun.names(play.target().hosts()), EngineRun.names(play.hosts()), _ -> false);
+    newRun(
+            definition,
+            hosts.stream().map(host -> new Work(host, definition)).toList(),
+            Draining.returns(play.target().tasks()))
+        .run(definition.name(), false);
   }
 
   private PlayRun newRun(Play play, List<Work> all, List<TaskInstance> tasks) {

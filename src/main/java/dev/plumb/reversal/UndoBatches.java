@@ -34,8 +34,9 @@ record UndoBatches(Restorations restorations, String task, List<PlayRun> plays) 
 
   /**
    * @param stopsAtFailure whether the hosts of later batches may still work
+   * @return the hosts that a failure has kept from their turn
    */
-  void run(List<Restorations.Work> all, boolean stopsAtFailure) {
+  List<HostName> run(List<Restorations.Work> all, boolean stopsAtFailure) {
     EventPublisher events = restorations.shared().tasks().events();
     restorations.findHandlers(all, plays, events::warn);
     Deque<List<Restorations.Work>> batches = new ArrayDeque<>(batches(all));
@@ -53,9 +54,10 @@ record UndoBatches(Restorations restorations, String task, List<PlayRun> plays) 
                 Place.NONE,
                 "A batch has failed, so the undo has not begun on %s. Undo again to continue, with --limit to leave out the failed hosts."
                     .formatted(HostName.join(rest))));
-        return;
+        return rest;
       }
     }
+    return List.of();
   }
 
   /** The hosts of no rolling play come before or after the batches, as their handlers do. */

@@ -25,6 +25,7 @@ import dev.plumb.restore.PathThings;
 import dev.plumb.restore.RepeatedCommand;
 import dev.plumb.restore.Restoration;
 import dev.plumb.restore.Thing;
+import dev.plumb.restore.UndoScope;
 import dev.plumb.shell.SimpleCommand;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -73,6 +74,8 @@ final class UndoPlan {
 
   /** Removes the markers of dropped handlers, once their host is restored. */
   private final Queue<Map.Entry<HostRun, Runnable>> needless = new ConcurrentLinkedQueue<>();
+
+  private List<HostName> waiting = List.of();
 
   /**
    * Reads the logs, and probes each item.
@@ -171,7 +174,12 @@ final class UndoPlan {
                         .orElse(plans.get(i))
                     : plans.get(i);
             if (plan instanceof Plan.Refused<?>(Diagnostic why, _)) {
-              if (why.isError()) {
+              if (own.get(i) instanceof Restoration.OfThing(Thing left, _)
+                  && left.kind().equals(UndoScope.CHECKOUT)) {
+                // An undo with --partial has always succeeded beside a checkout that stays.
+                context.events().warn(why.asWarning());
+                stays(host).add(own.get(i).describe());
+              } else if (why.isError()) {
                 refuse(host, own.get(i).describe(), why);
               } else {
                 context.events().warn(why);
@@ -369,7 +377,7 @@ final class UndoPlan {
     work.forEach(this::withholdHandlers);
     work.forEach(this::dropRestartsOfRemoved);
     // After a failure, each host of the undo is broken already.
-    new UndoBatches(restorations, task, plays).run(work, !isAfterFailure());
+    waiting = new UndoBatches(restorations, task, plays).run(work, !isAfterFailure());
     work.forEach(each -> each.host().withhold(_ -> false));
     new TreeMap<>(notRepeated)
         .forEach(
@@ -382,6 +390,11 @@ final class UndoPlan {
                             Place.NONE,
                             "On %s, the undo neither takes back nor repeats these commands. If the former release needs one, apply that release:\n    %s"
                                 .formatted(host, String.join("\n    ", all)))));
+  }
+
+  /** Returns the hosts whose batch has not begun, because an earlier one has failed. */
+  List<HostName> waiting() {
+    return waiting;
   }
 
   private boolean isAfterFailure() {

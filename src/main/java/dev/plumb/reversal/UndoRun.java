@@ -80,6 +80,7 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
           Protection protection = new Protection(run);
           protection.begin();
           plan.run(plays, undo.partial() ? "" : "\nThe undo needs --partial.");
+          run.noteNotAttempted(plan.waiting());
           finished.set(
               !context().interruption().isRequested()
                   && work.stream().noneMatch(each -> each.host().isFailed()));

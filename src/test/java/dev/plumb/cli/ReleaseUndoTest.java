@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an undo does with the checkout, the commands and the batches of a release. */
@@ -75,10 +76,29 @@ class ReleaseUndoTest extends TeamFixture {
     plumb(0, "apply site.yml -e v=main");
     sh("cd ~app; echo mine >" + edit);
 
-    assertThat(plumb(6, "undo last --partial"))
-        .contains(edit.contains("commit") ? "Changed since" : "Local changes in the checkout");
+    assertThat(plumb(6, "undo last")).contains("add --partial");
+    assertThat(plumb(0, "undo last --partial"))
+        .contains(
+            "Warning: "
+                + (edit.contains("commit") ? "Changed since" : "Local changes in the checkout"));
 
     assertThat(file("app/" + edit.split(";")[0])).hasContent("mine");
+  }
+
+  @Test
+  void restoresADirectoryThatANewCloneHasReplaced() {
+    declareWith(
+        "- {name: build, shell: echo built >>~log}",
+        "{file: {path: ~app, state: absent}}",
+        "{" + GIT + ", notify: build}",
+        "meta: flush_handlers",
+        "fail: {}");
+
+    assertThat(failingRelease()).contains("What remains: \"build\" (shell)\n");
+
+    assertThat(file("app/code")).hasContent("good");
+    assertThat(file("log")).hasContent("built");
+    sh("cd ~app; git fsck; test -z \"$(git status --porcelain)\"");
   }
 
   @Test
@@ -261,6 +281,50 @@ class ReleaseUndoTest extends TeamFixture {
     assertThat(file("announced")).doesNotExist();
   }
 
+  private void declareDrainingTasks(String leave, String back, String test) {
+    declare(
+        "{name: %s, shell: echo out >>~log, delegate_to: localhost}".formatted(leave),
+        "{" + COPY + "}",
+        "{" + test + "}",
+        "{name: %s, shell: echo in >>~log, delegate_to: localhost}".formatted(back),
+        "{name: announce, shell: echo announced >>~log, delegate_to: localhost}");
+  }
+
+  @Test
+  void runsTheTaskThatReturnsAnUndoneHostToItsBalancer() {
+    declareDrainingTasks("drain in haproxy", "enable in haproxy", "fail: {}");
+
+    assertThat(failingRelease()).doesNotContain("out of its balancer");
+
+    assertThat(file("log")).hasContent("out\nin");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "check haproxy, enable in haproxy",
+    "drain in haproxy, switch haproxy to the new release",
+    "drain in haproxy, reload the balancer",
+    "disable the alerts, enable the alerts",
+    "remove the old release from the mirror, return the lock"
+  })
+  void runsNoOtherTaskThatAnUndoneHostHasMissed(String first, String last) {
+    declareDrainingTasks(first, last, "fail: {}");
+
+    failingRelease();
+
+    assertThat(file("log")).hasContent("out");
+  }
+
+  @Test
+  void namesAHostThatKeepsItsChangesAndStaysOutOfItsBalancer() {
+    declareDrainingTasks("drain in haproxy", "enable in haproxy", "command: rm ~none");
+
+    assertThat(plumb(3, "apply site.yml --safe -e v=bad"))
+        .contains("has taken one out of a balancer");
+
+    assertThat(file("log")).hasContent("out");
+  }
+
   /** Each restart logs the new release directories, and the targets of both links. */
   private void releaseOnTwoHosts(boolean byHandler) {
     at.write("hosts", "one\ntwo\n");
@@ -298,7 +362,9 @@ class ReleaseUndoTest extends TeamFixture {
     releaseOnTwoHosts(true);
     sh("chmod -x ~appctl");
 
-    assertThat(plumb(3, "undo last")).contains("the undo has not begun on two");
+    assertThat(plumb(3, "undo last"))
+        .contains("the undo has not begun on two", "Not attempted because other hosts failed: two")
+        .doesNotContain("in sync");
     assertThat(Files.readSymbolicLink(file("two"))).hasToString("two.new");
 
     sh("chmod +x ~appctl");

@@ -65,6 +65,7 @@ class BadReleaseLabTest {
     return output("node0", launcher + " " + ShellQuote.line(words))
         .lines()
         .filter(line -> !line.startsWith("0 "))
+        .map(line -> line.replace(":no_server", ""))
         .toList();
   }
 
@@ -81,6 +82,61 @@ class BadReleaseLabTest {
 
     assertThat(site(0, 81, 200)).contains("shop.test, port 80: nginx no longer serves it");
     assertThat(site(0, 81, 503)).contains("with 503. Before the run, the answer was 200.");
+  }
+
+  @Test
+  @NewHosts(value = "node0", packages = "nginx-light")
+  void undoesAReleaseWithoutItsPageAndARedirectLoop() throws IOException {
+    output(
+        "node0",
+        """
+        set -e; mkdir /srv/1 /srv/2; echo shop >/srv/1/index.html; ln -s 1 /srv/current
+        echo 'server { listen 81; root /srv/current; }' >/etc/nginx/conf.d/files.conf; systemctl restart nginx
+        """);
+    String link = "- file: {path: /srv/%s, src: '2', state: link}\n";
+
+    assertThat(apply(3, "node0", link.formatted("current"))).contains("with 403", "works again");
+    assertThat(
+            apply(
+                3,
+                "node0",
+                """
+        - copy: {dest: /etc/nginx/conf.d/files.conf, content: 'server { listen 81; return 301 /; }'}
+          notify: reload
+        """))
+        .contains("a redirect to the same address", "works again");
+
+    assertThat(
+            apply(
+                0,
+                "node0",
+                link.formatted("other") + "- file: {path: /srv/1/index.html, state: absent}"))
+        .contains("with 403. Before the run, the answer was 200.");
+  }
+
+  private String balancer(int status, String lines) throws IOException {
+    return apply(
+        status,
+        "node0",
+        """
+        - copy: {dest: /etc/haproxy/haproxy.cfg, content: "listen shop\\n mode http\\n retries 0\\n bind :83\\n %s\\n"}
+        - service: {name: haproxy, state: restarted}
+        """
+            .formatted(lines));
+  }
+
+  @Test
+  @NewHosts(
+      value = "node0",
+      packages = {"nginx-light", "libnginx-mod-stream", "haproxy"})
+  void undoesABalancerThatLosesItsServersUnlessItDisablesThem() throws IOException {
+    output("node0", "systemctl start nginx");
+    balancer(0, "server a 127.0.0.1:80");
+
+    assertThat(balancer(3, "server a 127.0.0.1:81"))
+        .contains("no server is available", "works again");
+
+    assertThat(balancer(0, "server a 127.0.0.1:80 disabled")).contains("Site may not work");
   }
 
   @Test
@@ -135,6 +191,8 @@ class BadReleaseLabTest {
     String page = "- copy: {dest: /srv/image/index.html, content: %s}\n";
 
     assertThat(answers("")).containsExactlyInAnyOrder("9001 - container 200", "9002 - httpd 200");
+    assertThat(answers("runuser -u nobody --"))
+        .containsExactlyInAnyOrder("9001 - container 200", "9002 - httpd 200");
     assertThat(apply(0, "node0", page.formatted("a") + "- command: docker restart -t 0 shop"))
         .doesNotContain("Warning");
     assertThat(apply(0, "node0", page.formatted("b")))

@@ -33,6 +33,23 @@ class RollingReleaseLabTest {
           - {name: put back, command: 'sh /srv/shop/set ${inventory_hostname} ready', delegate_to: node0, listen: deploy}
       """;
 
+  /** It has no test, so only plumb's own checks can keep a bad release from the client. */
+  private static final String DRAINING_TASKS =
+      """
+      - hosts: node1:node2
+        serial: 1
+        gather_facts: false
+        pre_tasks:
+          - {name: drain in haproxy, command: 'sh /srv/shop/set ${inventory_hostname} drain', delegate_to: node0}
+        tasks:
+          - copy: {dest: /srv/shop/current/page, content: '${release}'}
+          - copy: {dest: /run/systemd/system/shop.service, content: "[Service]\\nWorkingDirectory=/srv/shop/current\\nExecStart=timeout ${life} python3 -m http.server 8080\\n"}
+          - service: {name: shop, state: restarted}
+          - wait_for: {port: 8080}
+        post_tasks:
+          - {name: enable in haproxy, command: 'sh /srv/shop/set ${inventory_hostname} ready', delegate_to: node0}
+      """;
+
   @TempDir Path project;
 
   private static void startServer(String host) {
@@ -97,5 +114,13 @@ class RollingReleaseLabTest {
     assertThat(plumb(3, "apply site.yml -e release=v3 -e page=misnamed"))
         .contains("node1 is undone.", "Not attempted because other hosts failed: node2");
     assertBothServe("v1");
+
+    Files.writeString(project.resolve("site.yml"), DRAINING_TASKS);
+    plumb(0, "apply site.yml -e release=v2 -e life=1d");
+    assertBothServe("v2");
+
+    assertThat(plumb(3, "apply site.yml -e release=v3 -e life=8"))
+        .contains("shop.service on node1 went down, and runs again.");
+    assertBothServe("v2");
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.git;
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.MakesCheckout;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.shell.ShellQuote;
@@ -111,7 +112,7 @@ record GitSpec(
         Optional<RemotePath> archive,
     @Canonical.Added @Arg(doc = "The prefix of the paths in the archive.", example = "app/")
         Optional<String> archivePrefix)
-    implements StatesEffects {
+    implements StatesEffects, MakesCheckout {
 
   private static final Pattern CREDENTIALS = Pattern.compile("(https?://)([^/@:]*):([^/@]*)@(.*)");
 

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.outage.ServiceCommands;
 import dev.plumb.module.outage.ServiceComparison;
 import dev.plumb.module.outage.ServiceComparison.Verdict;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -193,6 +195,29 @@ public final class ChangedMachine {
   /** Returns whether a task without {@code changed_when} has sent steps, even if it has failed. */
   public synchronized boolean hasCertainChange() {
     return effects.stream().anyMatch(TaskEffect::isChange);
+  }
+
+  private Stream<PathUse> paths() {
+    return effects.stream().flatMap(each -> each.paths().stream());
+  }
+
+  public synchronized boolean hasChangedBelow(String directory) {
+    return paths().anyMatch(use -> use.path().value().startsWith(directory + "/"));
+  }
+
+  /** Returns whether tasks have written a tree or a link, and have removed nothing for good. */
+  public synchronized boolean hasOnlyReleased() {
+    List<PathUse> releases =
+        paths()
+            .filter(
+                use ->
+                    use.access() == PathUse.Access.LINK
+                        || (use.tree() && use.access() == PathUse.Access.WRITES))
+            .toList();
+    return !releases.isEmpty()
+        && paths()
+            .filter(use -> use.access() == PathUse.Access.REMOVES)
+            .allMatch(gone -> releases.stream().anyMatch(use -> gone.mayChange(use.path())));
   }
 
   /** Lets later comparisons expect all that ran before, also what a task has stopped. */
@@ -489,11 +514,31 @@ public final class ChangedMachine {
   /** Starts services after an undo, which restores only those that tasks name. */
   public synchronized void startAgain(List<DownService> services) {
     long since = before().map(ServiceList::time).orElse(Long.MAX_VALUE);
+    send(
+        services.stream().map(DownService::service).toList(),
+        each -> ServiceCommands.start(each, since));
+  }
+
+  /**
+   * Brings the containers back that a command has replaced, once their compose files are restored.
+   */
+  public synchronized void composeAgain() {
+    before()
+        .ifPresent(
+            list ->
+                send(
+                    list.services().values().stream()
+                        .filter(each -> each.isUp() && !each.composeUp().isEmpty())
+                        .toList(),
+                    each -> ServiceCommands.compose(each, list.time())));
+  }
+
+  private void send(List<ServiceStatus> services, Function<ServiceStatus, Command> command) {
     Map<RunAs, Set<Step>> steps = new LinkedHashMap<>();
-    for (DownService each : services) {
+    for (ServiceStatus each : services) {
       steps
-          .computeIfAbsent(managerOf(each.service()), _ -> new LinkedHashSet<>())
-          .add(new Step.Run(ServiceCommands.start(each.service(), since)));
+          .computeIfAbsent(managerOf(each), _ -> new LinkedHashSet<>())
+          .add(new Step.Run(command.apply(each)));
     }
     try {
       steps.forEach(

@@ -90,7 +90,8 @@ public final class ServiceWatch {
                       List.of(),
                       List.of(),
                       Set.of(),
-                      Set.of()),
+                      Set.of(),
+                      List.of()),
                   session);
               byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(machine);
             });

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
  * @param notified the markers of the handlers that it notifies
  * @param mentioned the parts of its paths and the names of its resources
  * @param editedUnits the services whose files or drop-ins it changes
+ * @param paths those that it changes
  */
 public record TaskEffect(
     HostName host,
@@ -42,7 +43,8 @@ public record TaskEffect(
     List<String> notified,
     List<ServiceOrder> orders,
     Set<String> mentioned,
-    Set<String> editedUnits) {
+    Set<String> editedUnits,
+    List<PathUse> paths) {
 
   private static final Pattern UNIT_FILE =
       Pattern.compile(
@@ -77,7 +79,8 @@ public record TaskEffect(
             .map(use -> UNIT_FILE.matcher(use.path().value()))
             .filter(Matcher::matches)
             .map(file -> file.group(1))
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        footprint.paths().stream().filter(PathUse::changes).toList());
   }
 
   /** Returns whether a call of a module is for the units of its user. */

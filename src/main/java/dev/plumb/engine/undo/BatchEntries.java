@@ -9,6 +9,7 @@ import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.MakesCheckout;
 import dev.plumb.module.internal.MakesOnlyCopy;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
@@ -70,7 +71,7 @@ final class BatchEntries {
       CallSteps steps) {
     ModuleCall<?, ?> call = recorded.call();
     Task task = call.instance().task();
-    UndoScope scope = scope(call, found);
+    UndoScope scope = withReplacement(call, scope(call, found));
     boolean runsAgain =
         call.instance().isHandler() && !scope.hasContainers() && !scope.hasCheckout();
     if (call.instance().isHandler() && !runsAgain) {
@@ -134,8 +135,26 @@ final class BatchEntries {
         .orElse(UndoScope.IMPOSSIBLE);
   }
 
+  /** An undo must remove a new clone to restore the directory that it replaces. */
+  private UndoScope withReplacement(ModuleCall<?, ?> call, UndoScope scope) {
+    scope.paths().stream()
+        .filter(use -> use.access() == PathUse.Access.REMOVES)
+        .forEach(use -> log.removed.add(use.path()));
+    if (!scope.equals(UndoScope.IMPOSSIBLE) || !isClone(call)) {
+      return scope;
+    }
+    UndoScope clone = UndoScope.of(call.footprint());
+    return clone.paths().stream().allMatch(use -> log.removed.contains(use.path())) ? clone : scope;
+  }
+
+  private static boolean isClone(ModuleCall<?, ?> call) {
+    return call.spec() instanceof MakesCheckout;
+  }
+
   private Optional<RepeatedSteps.Cause> cause(ModuleCall<?, ?> call, UndoScope scope) {
-    if (scope.hasCheckout() || repetitions.followsOnlyCheckout(call)) {
+    if (scope.hasCheckout()
+        || (isClone(call) && !scope.isEmpty())
+        || repetitions.followsOnlyCheckout(call)) {
       return Optional.of(RepeatedSteps.Cause.CHECKOUT);
     }
     return scope.isEmpty()

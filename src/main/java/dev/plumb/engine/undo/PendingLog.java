@@ -5,7 +5,9 @@ import dev.plumb.restore.Thing;
 import dev.plumb.restore.UndoScope;
 import dev.plumb.restore.Words;
 import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +27,9 @@ final class PendingLog {
 
   final Map<String, Thing> former = new HashMap<>();
   boolean hasPaths;
+
+  /** The paths that the run has removed. */
+  final Set<RemotePath> removed = new HashSet<>();
 
   final Map<String, Thing> left = new LinkedHashMap<>();
   final Set<HostName> hosts = ConcurrentHashMap.newKeySet();

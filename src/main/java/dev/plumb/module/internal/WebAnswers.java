@@ -6,13 +6,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the web servers of a host answer at one moment.
  *
  * @param deaf the servers that run, and listen on no socket
+ * @param open the ports on which a program of the host itself listens
+ * @param setups each begins with a server's name, and differs once that has other routes
  */
-public record WebAnswers(List<Site> sites, Set<String> deaf) {
+public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, Set<String> setups) {
 
   /** Their configuration can close a connection on purpose, or have no site at all. */
   private static final Set<String> FRONT_ENDS =
@@ -24,23 +27,37 @@ public record WebAnswers(List<Site> sites, Set<String> deaf) {
   private static final String GONE = "gone";
   private static final String DEAF = "deaf";
 
+  /** Why a server has given a status by itself. */
+  public enum Cause {
+    UNKNOWN(""),
+    LOOP(", a redirect to the same address"),
+    NO_PAGE(""),
+    NO_SERVER(", because no server is available");
+
+    private final String words;
+
+    Cause(String words) {
+      this.words = words;
+    }
+  }
+
   /**
    * A port, or one virtual host on it.
    *
    * @param name empty for the port itself
    * @param answer a status of HTTP, or a word for the lack of one
    */
-  public record Site(int port, String name, String program, String answer) {
+  public record Site(int port, String name, String program, String answer, Cause cause) {
     public String title() {
       return (name.isEmpty() ? "" : name + ", ") + "port " + port;
     }
 
     public boolean works() {
-      return answer.matches("[1-4]..");
+      return answer.matches("[1-4]..") && cause != Cause.LOOP;
     }
 
     public boolean isBroken() {
-      return answer.equals("500") || mayBeStarting();
+      return answer.equals("500") || cause == Cause.LOOP || mayBeStarting();
     }
 
     /** Returns whether it is broken in the way of an application that still loads. */
@@ -58,7 +75,7 @@ public record WebAnswers(List<Site> sites, Set<String> deaf) {
             case UNASKED -> " was not asked, because the host has no curl";
             case GONE -> " no longer serves it";
             case DEAF -> " runs, but does not listen";
-            default -> " answers GET / with " + answer;
+            default -> " answers GET / with " + answer + cause.words;
           };
     }
   }
@@ -68,30 +85,89 @@ public record WebAnswers(List<Site> sites, Set<String> deaf) {
     List<Site> sites = new ArrayList<>();
     Set<String> deaf = new HashSet<>();
     Set<String> listening = new HashSet<>(FRONT_ENDS);
+    Set<String> open = new HashSet<>();
+    Set<String> published = new HashSet<>();
+    Set<String> setups = new HashSet<>();
     for (String line : output.lines().filter(each -> each.matches("\\d{1,5}( \\S+){3}")).toList()) {
       String[] words = line.split(" ", 4);
       if (words[0].equals("0")) {
-        (words[3].equals(DEAF) ? deaf : listening).add(words[2]);
+        switch (words[2]) {
+          case "open" -> open.add(words[3]);
+          case "published" -> published.add(words[3]);
+          case "setup" -> setups.add(words[3]);
+          default -> (words[3].equals(DEAF) ? deaf : listening).add(words[2]);
+        }
       } else {
         String name = words[1].equals("-") ? "" : words[1];
-        sites.add(new Site(Integer.parseInt(words[0]), name, words[2], words[3]));
+        String[] answer = words[3].split(":", 2);
+        Cause cause =
+            Stream.of(Cause.values())
+                .filter(each -> each.name().equalsIgnoreCase(answer[answer.length - 1]))
+                .findFirst()
+                .orElse(Cause.UNKNOWN);
+        sites.add(new Site(Integer.parseInt(words[0]), name, words[2], answer[0], cause));
       }
     }
     deaf.removeAll(listening);
+    open.removeAll(published);
     sites.sort(Comparator.comparingInt(Site::port).thenComparing(Site::name));
-    return new WebAnswers(List.copyOf(sites), Set.copyOf(deaf));
+    return new WebAnswers(
+        List.copyOf(sites), Set.copyOf(deaf), Set.copyOf(open), Set.copyOf(setups));
   }
 
   /** Returns its sites, and those that only an earlier look has found. */
   public List<Site> since(WebAnswers before) {
     List<Site> all = new ArrayList<>(sites);
     for (Site former : before.sites) {
-      if (find(former).isEmpty()) {
+      if (find(former).isEmpty() && !isTakenOver(former)) {
         String answer = deaf.contains(former.program) ? DEAF : GONE;
-        all.add(new Site(former.port, former.name, former.program, answer));
+        all.add(new Site(former.port, former.name, former.program, answer, Cause.UNKNOWN));
       }
     }
     return all;
+  }
+
+  /** Another program knows the port's sites by other names, or gets no request. */
+  private boolean isTakenOver(Site former) {
+    List<Site> now = sites.stream().filter(each -> each.port == former.port).toList();
+    return now.isEmpty()
+        ? open.contains(Integer.toString(former.port)) && !deaf.contains(former.program)
+        : now.stream()
+            .allMatch(
+                each ->
+                    !each.program.equals(former.program)
+                        && each.answer.matches("[23]..")
+                        && each.works());
+  }
+
+  /** Returns whether a server has the same routes as before, and lacks what a site served then. */
+  public boolean hasLost(Site site, WebAnswers before) {
+    return (site.cause == Cause.NO_PAGE || site.cause == Cause.NO_SERVER)
+        && before.find(site).filter(each -> each.answer.startsWith("2")).isPresent()
+        && !setupOf(site).isEmpty()
+        && setupOf(site).equals(before.setupOf(site));
+  }
+
+  private List<String> setupOf(Site site) {
+    return setups.stream().filter(each -> each.startsWith(site.program + "=")).sorted().toList();
+  }
+
+  /** Returns whether a site has left its port for a new one. */
+  public boolean hasMovedSince(WebAnswers before) {
+    return before.sites.stream()
+        .filter(former -> find(former).isEmpty())
+        .anyMatch(
+            former ->
+                sites.stream()
+                    .anyMatch(
+                        each -> each.name.equals(former.name) && before.find(each).isEmpty()));
+  }
+
+  /** Returns whether a site has begun to answer 503 on purpose. */
+  public boolean hasMaintenanceSince(WebAnswers before) {
+    return sites.stream()
+        .filter(each -> each.answer.equals("503") && each.cause != Cause.NO_SERVER)
+        .anyMatch(each -> before.find(each).filter(each::equals).isEmpty());
   }
 
   /** Returns what a person should know of a later answer, even if it is no outage. */

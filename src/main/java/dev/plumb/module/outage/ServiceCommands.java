@@ -171,14 +171,21 @@ public final class ServiceCommands {
   }
 
   public static Command start(ServiceStatus service, long since) {
+    return start(service, remedy(service), since);
+  }
+
+  /**
+   * Returns the command that makes a container from its compose files, if a command of the run has
+   * replaced it.
+   */
+  public static Command compose(ServiceStatus service, long since) {
+    return start(service, "compose", since);
+  }
+
+  private static Command start(ServiceStatus service, String remedy, long since) {
     List<String> words =
         new ArrayList<>(
-            List.of(
-                kind(service),
-                service.name(),
-                service.user(),
-                remedy(service),
-                Long.toString(since)));
+            List.of(kind(service), service.name(), service.user(), remedy, Long.toString(since)));
     List<String> up = service.composeUp();
     words.addAll(up.subList(0, Math.max(0, up.size() - ListedContainers.UP.size() - 1)));
     return START.command(words.toArray(String[]::new)).withTimeout(TIMEOUT);

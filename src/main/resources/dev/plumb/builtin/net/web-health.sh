@@ -1,5 +1,6 @@
 # title: ask the web servers
 # Prints "PORT NAME PROGRAM ANSWER" for each site. The answer is a status, "timeout", "closed" or "unasked".
+# A status can end with its cause: ":loop", ":no_page" or ":no_server".
 # Arguments: the ports to leave out.
 export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
 set -f
@@ -24,6 +25,20 @@ ask() {
   fi
   case $?:$answer in *:HTTP/*' '[1-5][0-9][0-9]) answer=${answer##* } ;; 28:* | 124:*) answer=timeout ;; *) answer=closed ;; esac
 } 2>/dev/null
+# Asks once more for a status that the server itself may have caused.
+explain() {
+  case $program:$answer in nginx:40[34] | haproxy:503 | *:30[12378]) has curl ;; *) false ;; esac || return
+  url=$scheme://$host:$port/
+  # Behind a proxy, a server can redirect each request that lacks this header.
+  page=$(curl -q -gsik --noproxy '*' -A plumb -m 5 --max-filesize 1000000 -H "X-Forwarded-Proto: $scheme" -w ' %{redirect_url}' --connect-to "::$peer" "$url" | tr -d '\0')
+  case $scheme:$port in http:80 | https:443) short=$scheme://$host/ ;; *) short=$url ;; esac
+  case $answer:$page in
+    30?:*[Ss]et-[Cc]ookie:*) ;;
+    30?:*" $url" | 30?:*" $short") answer=$answer:loop ;;
+    40?:*'<hr><center>nginx'*) answer=$answer:no_page ;;
+    503:*'No server is available'*) answer=$answer:no_server ;;
+  esac
+} 2>/dev/null
 has awk || { echo 'The host has no awk.' >&2; exit 1; }
 web_servers | sort -n | awk -v except=" $* " '!index(except, " " $1 " ") && (!$1 || (!seen[$1, $2]++ && ++count[$1] <= 20))' | {
   while read -r port name scheme address program; do
@@ -32,7 +47,8 @@ web_servers | sort -n | awk -v except=" $* " '!index(except, " " $1 " ") && (!$1
       answer=
       ask "$scheme"
       # Only the configurations of nginx and HAProxy have shown where TLS is on.
-      case $answer:$scheme:$program in *:nginx | *:haproxy) ;; closed:http:*) ask https ;; esac
+      case $answer:$scheme:$program in *:nginx | *:haproxy) ;; closed:http:*) scheme=https; ask https ;; esac
+      explain
       echo "$port $name $program $answer"
     } &
   done

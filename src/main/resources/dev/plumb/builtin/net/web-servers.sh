@@ -1,5 +1,6 @@
 # Defines "web_servers", which sends nothing. It prints "PORT NAME SCHEME ADDRESS PROGRAM" for each site; NAME can be "-".
-# Port 0 stands for a process, and has "listens" or "deaf" as its name.
+# Port 0 stands for a process, and has "listens" or "deaf" as its name. With these words as its program, the name is something else:
+# "open" and "published" have a port, and "setup" has "PROGRAM=TEXT", which stays the same while that server has the same routes.
 programs='nginx|haproxy|apache2|httpd|lighttpd|caddy|gunicorn|uvicorn|hypercorn|daphne|waitress-serve|puma|unicorn|next-server|http.server|docker-proxy'
 
 # Arguments: the words of a process. Sets $program if it is one of these, also behind an interpreter.
@@ -13,11 +14,21 @@ option() {
   last=
   for word in $words; do [ "$last" != "$1" ] || echo "$word"; last=$word; done
 }
-# Prints the inodes of the sockets of $pid. Without the right to see them, those of the unit whose main process it is.
+# Each network namespace has its own such file, which every user can see.
+# shellcheck disable=SC3013 # dash and busybox have it
+is_contained() { [ ! "/proc/$pid/net/tcp" -ef /proc/self/net/tcp ]; }
+# Prints the inodes of the sockets of $pid. Without the right to see them, those of the unit whose main process it is,
+# or of the only port of its container.
 sockets() {
   # shellcheck disable=SC2012 # only the targets of the links count
   if [ -r "/proc/$pid/fd" ]; then
     ls -l "/proc/$pid/fd" | sed -n 's/.* socket:\[\([0-9]*\)\]$/\1/p'
+  elif is_contained; then
+    case $program in nginx | haproxy) return ;; esac
+    cat "/proc/$pid/status" "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" | awk '
+      $1 == "Uid:" { user = $3 }
+      $4 == "0A" && $2 !~ /7F:....$/ { count += !seen[substr($2, length($2) - 3)]++; if ($8 == user) inodes = inodes $10 "\n" }
+      END { if (count == 1) printf "%s", inodes }'
   elif [ "$parent" = 1 ] && unit=$(grep -m 1 -o '/[^/]*\.service$' "/proc/$pid/cgroup"); then
     ss -ltne | grep -F "$unit " | sed -n 's/.* ino:\([0-9]*\) .*/\1/p'
   fi
@@ -70,7 +81,10 @@ haproxy_sites() {
     (set +f; for file in "$root$path" "$root$path"/*.cfg; do [ ! -f "$file" ] || cat "$file"; done)
   done | awk '
     function flush(  port) { for (port in ports) print (mode == "http" ? "site" : "other"), port, "-"; split("", ports) }
+    function add(text,  at) { for (at = 1; at <= length(text); at++) sum = (sum * 31 + index("abcdefghijklmnopqrstuvwxyz0123456789", substr(text, at, 1))) % 1000003 }
     { sub(/#.*/, "") }
+    $1 ~ /^(acl|use_backend|default_backend|http-request|disabled)$/ { add($0) }
+    $1 ~ /^(default-)?server/ { add(/[ \t](disabled|backup|weight 0)/ ? "off" : "on") }
     $1 ~ /^(global|defaults|frontend|listen|backend|peers|log-forward)$/ {
       flush()
       if (part == "defaults") usual = modes[name] = mode
@@ -85,7 +99,7 @@ haproxy_sites() {
         if (/[ \t]ssl/) print "tls", bound[n]
       }
     }
-    END { flush() }'
+    END { flush(); print "routes", sum + 0 }'
 }
 sites() {
   root=/proc/$pid/root sees=yes
@@ -93,6 +107,7 @@ sites() {
   { case $program in nginx) nginx_sites ;; haproxy) haproxy_sites ;; esac; listening; } | awk -v program="$program" -v sees="$sees" '
     BEGIN { relays = program ~ /nginx|haproxy/; if (!relays) tls[443] = tls[8443] = 1 }
     $1 == "site" { names[$2] = names[$2] " " $3 }
+    $1 == "routes" { print 0, program "=" $2, "-", "-", "setup" }
     $1 == "tls" { tls[$2] = 1 }
     $1 == "other" { other[$2] = 1 }
     $1 == "socket" || $1 == "unix" { listens = 1 }
@@ -110,6 +125,7 @@ published() {
   [ "$(option -proto)" = tcp ] || return 0
   inner=$(option -container-port) outer=$(option -host-port) target=$(option -container-ip) address=$(option -host-ip)
   case $address in 0.0.0.0) address=127.0.0.1 ;; ::) return 0 ;; esac
+  echo "0 $outer - - published"
   sites_at "$target" | awk -v inner="$inner" -v outer="$outer" -v address="$address" '$1 == inner { print outer, $2, $3, address, $5 }
     $1 == 0
     END { if (!NR && inner == 80) print outer, "-", "http", address, "container" }'
@@ -123,14 +139,19 @@ examine() {
   # shellcheck disable=SC2086 # a title has all words in one argument
   identify $words
 }
+open_ports() {
+  while read -r _ at _ state _; do
+    case $state in 0A) echo "0 $((0x${at#*:})) - - open" ;; st) ;; *) break ;; esac
+  done
+}
 web_servers() {
-  candidates=$(set +f; grep -lE "$programs" /proc/[0-9]*/cmdline) contained='' proxies=''
+  candidates=$(set +f; grep -lE "$programs" /proc/[0-9]*/cmdline) contained='' proxies='' workers=''
   for pid in $candidates; do
     pid=${pid#/proc/} pid=${pid%/*}
+    # A reload replaces the workers.
+    ! { read -r title <"/proc/$pid/comm" && [ "$title" = nginx ]; } || workers=$workers.$pid
     examine || continue
-    # Each network namespace has its own such file, which every user can see.
-    # shellcheck disable=SC3013 # dash and busybox have it
-    if [ ! "/proc/$pid/net/tcp" -ef /proc/self/net/tcp ]; then
+    if is_contained; then
       contained="$contained $pid"
     elif [ "$program" = docker-proxy ]; then
       proxies="$proxies $pid"
@@ -139,4 +160,7 @@ web_servers() {
     fi
   done
   for pid in $proxies; do ! examine || published; done
+  [ -z "$workers" ] || echo "0 nginx=$workers - - setup"
+  open_ports </proc/net/tcp
+  open_ports </proc/net/tcp6
 } 2>/dev/null

@@ -46,7 +46,8 @@ class DownServiceTest {
             List.of(),
             List.of(),
             Set.of(),
-            Set.of());
+            Set.of(),
+            List.of());
     // The report cuts the last line within the secret.
     String log = "bad word swordfish\033\n" + "x ".repeat(148) + "hunter2";
 

@@ -29,6 +29,9 @@ class WebAnswersTest {
           nginx 200 | 80 - nginx 503 | remark
           nginx 200 | 80 - nginx 403 | remark
           nginx 200 | 81 - nginx 200 | remark
+          nginx 200 | 80 - nginx 301:loop | broken
+          nginx 200 | 80 - nginx 403:no_page | remark
+          haproxy 200 | 80 - haproxy 503:no_server | remark
           nginx unasked | 80 - nginx unasked | remark
           """)
   void judgesALaterAnswer(String first, String later, String expected) {
@@ -38,5 +41,49 @@ class WebAnswersTest {
 
     assertThat(site.isBroken() ? "broken" : before.remarkOn(site).isPresent() ? "remark" : "fine")
         .isEqualTo(expected);
+  }
+
+  private static WebAnswers parse(String lines) {
+    return WebAnswers.parse(lines.replace(',', '\n'));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          80 - caddy 308,0 - open 80 | false
+          0 - open 80 | false
+          80 - caddy 404,0 - open 80 | true
+          80 - nginx 200,0 - open 80 | true
+          0 - open 80,0 - published 80 | true
+          0 - open 81 | true
+          """)
+  void missesNoSiteWhosePortAnotherProgramHasTakenOver(String later, boolean warns) {
+    WebAnswers before = parse("80 shop.test nginx 200");
+
+    assertThat(
+            parse(later).since(before).stream().anyMatch(site -> before.remarkOn(site).isPresent()))
+        .isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          nginx 200,0 - setup nginx=1 | nginx 403:no_page,0 - setup nginx=1 | true
+          haproxy 200,0 - setup haproxy=1 | haproxy 503:no_server,0 - setup haproxy=1 | true
+          nginx 200,0 - setup nginx=1 | nginx 403:no_page,0 - setup nginx=2 | false
+          nginx 200,0 - setup nginx=1 | nginx 404,0 - setup nginx=1 | false
+          nginx 403:no_page,0 - setup nginx=1 | nginx 404:no_page,0 - setup nginx=1 | false
+          nginx 200 | nginx 404:no_page | false
+          haproxy 200,0 - setup haproxy=1 | haproxy 503,0 - setup haproxy=1 | false
+          haproxy 200,0 - setup haproxy=1 | haproxy 503:no_server,0 - setup haproxy=2 | false
+          """)
+  void blamesNoChangeOfRoutesAndNoApplication(String first, String later, boolean isLost) {
+    WebAnswers now = parse("80 - " + later);
+
+    assertThat(now.hasLost(now.sites().getFirst(), parse("80 - " + first))).isEqualTo(isLost);
   }
 }

@@ -1,0 +1,80 @@
+package dev.plumb.reversal;
+
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.services.ChangedMachine;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.module.internal.WebAnswers;
+import dev.plumb.value.HostName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+
+/**
+ * The first and the latest answers of the web servers. A playbook can mean a new 403, 404 or 503,
+ * so one of these is an outage only if the changes of the run cannot have meant it.
+ */
+final class SiteChanges {
+
+  private final EngineRun run;
+
+  /** Both are by the key of the task that has found the sites. */
+  private final Map<String, WebAnswers> first = new HashMap<>();
+
+  private final Map<String, WebAnswers> latest = new HashMap<>();
+
+  /** Until then, a later play may still give a balancer its servers. */
+  private boolean havePlaysEnded;
+
+  SiteChanges(EngineRun run) {
+    this.run = run;
+  }
+
+  void add(String task, WebAnswers now) {
+    first.putIfAbsent(task, now);
+    latest.put(task, now);
+  }
+
+  WebAnswers first(String task, WebAnswers now) {
+    return first.getOrDefault(task, now);
+  }
+
+  boolean isEmpty() {
+    return first.isEmpty();
+  }
+
+  void endPlays() {
+    havePlaysEnded = true;
+  }
+
+  boolean isBroken(String task, HostName host, WebAnswers now, WebAnswers.Site site) {
+    if (site.isBroken() || !now.hasLost(site, first(task, now))) {
+      return site.isBroken();
+    }
+    return site.cause() == WebAnswers.Cause.NO_PAGE
+        ? run.host(host).filter(HostRun::isFailed).isPresent()
+            || machines(List.of(host)).stream().anyMatch(ChangedMachine::hasOnlyReleased)
+        : havePlaysEnded && isMisrouted(host) && !isTakenDown();
+  }
+
+  private boolean isMisrouted(HostName balancer) {
+    return anyHost(WebAnswers::hasMovedSince)
+        || machines(List.of(balancer)).stream()
+            .anyMatch(each -> each.hasChangedBelow("/etc/haproxy"));
+  }
+
+  private boolean isTakenDown() {
+    return anyHost(WebAnswers::hasMaintenanceSince)
+        || machines(EngineRun.names(List.copyOf(run.shared().hosts().all()))).stream()
+            .anyMatch(each -> !each.namesOfStopped().isEmpty());
+  }
+
+  private boolean anyHost(BiPredicate<WebAnswers, WebAnswers> since) {
+    return latest.entrySet().stream()
+        .anyMatch(each -> since.test(each.getValue(), first(each.getKey(), each.getValue())));
+  }
+
+  private List<ChangedMachine> machines(List<HostName> hosts) {
+    return run.shared().tasks().services().changedBy(hosts);
+  }
+}
