@@ -2,6 +2,7 @@
 
 import http.client
 import threading
+from typing import Self
 
 
 class Client:
@@ -13,7 +14,7 @@ class Client:
         self._ended = threading.Event()
         self._thread = threading.Thread(target=self._ask)
 
-    def __enter__(self) -> "Client":
+    def __enter__(self) -> Self:
         self._thread.start()
         return self
 
