@@ -129,14 +129,14 @@ public final class GitModule
 
   @Override
   public List<Creation> creations(GitSpec spec, GitState found) {
-    // A fetch applies these two.
+    // A fetch applies the depth, the remote and the refspec.
     Creation.Found fetched = Creation.Found.sameIf(plan(spec, found) instanceof Plan.Needed);
     return List.of(
         Creation.of(
                 "The checkout %s exists already".formatted(spec.dest()),
                 found instanceof GitState.Checkout,
                 "To clone it anew, save what it has of value and remove it, or set another \"dest\".")
-            .with("depth", spec.depth(), Creation.Found.UNKNOWN)
+            .with("depth", spec.depth(), fetched)
             .with("single_branch", spec.singleBranch(), Creation.Found.UNKNOWN)
             .with("umask", spec.umask(), Creation.Found.UNKNOWN)
             .with("reference", spec.reference(), Creation.Found.UNKNOWN)

@@ -180,7 +180,12 @@ public record TaskExpressions(RunVars run, Templates templates, Redaction redact
    */
   public List<Value> stableValues(
       TaskInstance instance, HostVars host, Predicate<String> isResult) {
+    return stableValues(instance, host, Map.of(), isResult);
+  }
 
+  /** Does the same for an item of a loop. */
+  public List<Value> stableValues(
+      TaskInstance instance, HostVars host, Map<String, Value> local, Predicate<String> isResult) {
     List<Value> values = new ArrayList<>();
     for (Value written :
         List.of(
@@ -190,7 +195,7 @@ public record TaskExpressions(RunVars run, Templates templates, Redaction redact
           each -> {
             if (each instanceof Value.Text text && text.template()) {
               values.add(
-                  preview(text, instance, host, Map.of(), isResult.or(HostVars.FACTS::equals))
+                  preview(text, instance, host, local, isResult.or(HostVars.FACTS::equals))
                       .orElse(new Value.Unknown("it varies", Place.NONE)));
             }
           });

@@ -84,7 +84,7 @@ record HostCall<S extends Record, T>(
       applied.compareCreations(
           () -> new DriftTracker.Call(session(), call, Map.of(), Findings.NONE),
           Creation.all(module, call.spec(), state),
-          warnings::add);
+          warning -> Optional.of(warning).filter(_ -> !mayVary()).ifPresent(warnings::add));
       for (Diagnostic warning : Warns.of(module, call.spec(), state)) {
         warnings.add(
             Diagnostic.warning(
@@ -94,6 +94,19 @@ record HostCall<S extends Record, T>(
     }
     warnings.forEach(warning -> task.context().events().publish(new Event.Warned(warning)));
     return reading;
+  }
+
+  /**
+   * Returns whether the arguments can differ between runs without an edit, as a random one does.
+   */
+  private boolean mayVary() {
+    return task
+        .context()
+        .expressions()
+        .stableValues(
+            call.instance(), task.host().vars(), call.loopVars(), task.host().vars()::isSet)
+        .stream()
+        .anyMatch(Value.Unknown.class::isInstance);
   }
 
   private Optional<Diagnostic> differenceFromAnsible(T state) {

@@ -120,6 +120,14 @@ class UnappliedEditTest {
   }
 
   @Test
+  void acceptsAValueThatDiffersInEachRun() throws IOException {
+    String task = "replace: {path: @/f, regexp: a=1, replace: 'x${pipe(\"date +%N\")}'}";
+    apply(task);
+
+    assertThat(apply(task)).doesNotContain(WARNING);
+  }
+
+  @Test
   void acceptsAnOmittedArgument() throws IOException {
     apply(AFTER_A);
 
