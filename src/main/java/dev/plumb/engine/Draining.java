@@ -1,5 +1,6 @@
 package dev.plumb.engine;
 
+import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.module.ModuleTrait;
@@ -54,7 +55,13 @@ public final class Draining {
     if (Step.RETURN.is(instance.task())) {
       hosts.forEach(out::remove);
     } else if (Step.LEAVE.is(instance.task())) {
-      hosts.stream().filter(host -> !host.isFailed()).forEach(out::add);
+      // A module that changes nothing has found the host outside already; a command does not know.
+      boolean isCommand = instance.task().has(ModuleTrait.TAKES_COMMAND_LINE);
+      hosts.stream()
+          .filter(host -> !host.isFailed())
+          .filter(
+              host -> host.latest() == Status.CHANGED || (isCommand && host.latest() == Status.OK))
+          .forEach(out::add);
     }
   }
 

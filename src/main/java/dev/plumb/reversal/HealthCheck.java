@@ -97,6 +97,9 @@ final class HealthCheck {
 
   private final SiteChanges sites;
 
+  /** The keys in {@link #sinceUndo} that are those of sites. */
+  private final Set<String> sitesSinceUndo = new HashSet<>();
+
   /** By the key of a task: the warning about its sites, as they were when last asked. */
   private final Map<String, Diagnostic> remarks = new LinkedHashMap<>();
 
@@ -194,6 +197,9 @@ final class HealthCheck {
       neverPassed.remove(answer.key());
       Optional.ofNullable(sinceUndo.get(host))
           .ifPresent(own -> own.put(answer.key(), answer.hasPassed()));
+      if (sinceUndo.containsKey(host) && answer.site().isPresent()) {
+        sitesSinceUndo.add(answer.key());
+      }
       if (answer.hasPassed()) {
         run.outages().recovered(host, answer.title());
       } else if (!isRegression(answer)) {
@@ -228,6 +234,23 @@ final class HealthCheck {
         Stream.concat(EngineRun.names(hosts).stream(), reported.stream()).toList();
     hosts.forEach(host -> sinceUndo.put(host.name(), new HashMap<>()));
     Set<HostRun> _ = compare(Optional.of(asked), hosts, play);
+  }
+
+  /** Returns whether a check that a host has passed before still fails after its undo. */
+  boolean stillFails(HostName host) {
+    return sinceUndo.getOrDefault(host, Map.of()).entrySet().stream()
+        .anyMatch(each -> !each.getValue() && hasPassedBefore(host, each.getKey()));
+  }
+
+  /** Returns whether a site that a host has served before answers after its undo. */
+  boolean servesAgain(HostName host) {
+    return sinceUndo.getOrDefault(host, Map.of()).entrySet().stream()
+        .filter(each -> each.getValue() && sitesSinceUndo.contains(each.getKey()))
+        .anyMatch(each -> hasPassedBefore(host, each.getKey()));
+  }
+
+  private boolean hasPassedBefore(HostName host, String key) {
+    return passed.getOrDefault(host, Set.of()).contains(key);
   }
 
   /** Returns whether a health check has failed anywhere that passed before. */

@@ -361,11 +361,12 @@ final class Protection {
     }
   }
 
+  /** A restored host can lack what a command has destroyed, or never have had its application. */
   private boolean worksAgain(HostRun host) {
     return failures.isRestored(host)
         && outages.remaining(host.name()).isEmpty()
-        && !failures.regressions().stillFails(host)
-        && health.finding(host.name()).filter(found -> found.answered() == 0).isEmpty()
+        && !health.stillFails(host.name())
+        && failures.regressions().passesAgain(host).orElseGet(() -> health.servesAgain(host.name()))
         && !context.interruption().isRequested();
   }
 

@@ -59,7 +59,7 @@ final class Regressions {
   private final TaskContext context;
   private final RunHosts all;
   private final Map<HostRun, Regression> found = new ConcurrentHashMap<>();
-  private final Set<HostRun> stillFailing = ConcurrentHashMap.newKeySet();
+  private final Map<HostRun, Boolean> passes = new ConcurrentHashMap<>();
   private Optional<EngineRun> preflight = Optional.empty();
 
   Regressions(EngineRun run) {
@@ -194,18 +194,20 @@ final class Regressions {
                 .filter(test -> test.isRepeatable() && failsAlike(host, test))
                 .ifPresent(_ -> alike.add(host));
     all.takeBack(() -> context.undo().without(() -> forEachTester(hosts, repeat)));
-    stillFailing.addAll(alike);
     return hosts.stream().filter(host -> alike.contains(tester(host))).toList();
   }
 
-  /** Returns whether the test of a host has failed alike after an undo. */
-  boolean stillFails(HostRun host) {
-    return stillFailing.contains(tester(host));
+  /**
+   * Returns whether the failed test of a host passes after an undo; empty unless it was repeated.
+   */
+  Optional<Boolean> passesAgain(HostRun host) {
+    return Optional.ofNullable(passes.get(tester(host)));
   }
 
   private boolean failsAlike(HostRun host, Regression broken) {
     context.events().publishBusy(host.name(), "repeating the failed test");
     HostTests.Repetition result = host.tests().repeatFailure();
+    passes.put(host, result == HostTests.Repetition.PASSES);
     if (result == HostTests.Repetition.PASSES || context.interruption().isRequested()) {
       return false;
     }

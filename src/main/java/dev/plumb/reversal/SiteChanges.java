@@ -51,16 +51,17 @@ final class SiteChanges {
     if (site.isBroken() || !now.hasLost(site, first(task, now))) {
       return site.isBroken();
     }
+    boolean isFailed = run.host(host).filter(HostRun::isFailed).isPresent();
     return site.cause() == WebAnswers.Cause.NO_PAGE
-        ? run.host(host).filter(HostRun::isFailed).isPresent()
-            || machines(List.of(host)).stream().anyMatch(ChangedMachine::hasOnlyReleased)
+        ? machines(List.of(host)).stream()
+            .anyMatch(each -> each.hasOnlyReplaced(now.roots(), isFailed))
         : havePlaysEnded && isMisrouted(host) && !isTakenDown();
   }
 
   private boolean isMisrouted(HostName balancer) {
     return anyHost(WebAnswers::hasMovedSince)
         || machines(List.of(balancer)).stream()
-            .anyMatch(each -> each.hasChangedBelow("/etc/haproxy"));
+            .anyMatch(each -> each.hasChanged("/etc/haproxy/.*\\.cfg"));
   }
 
   private boolean isTakenDown() {

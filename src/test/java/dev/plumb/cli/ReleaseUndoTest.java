@@ -292,11 +292,59 @@ class ReleaseUndoTest extends TeamFixture {
 
   @Test
   void runsTheTaskThatReturnsAnUndoneHostToItsBalancer() {
-    declareDrainingTasks("drain in haproxy", "enable in haproxy", "fail: {}");
+    releaseBehindBalancer("grep -x good ~page");
 
     assertThat(failingRelease()).doesNotContain("out of its balancer");
 
     assertThat(file("log")).hasContent("out\nin");
+  }
+
+  private void releaseBehindBalancer(String test) {
+    declare(
+        "{name: drain in haproxy, shell: echo out >>~log, delegate_to: localhost}",
+        "{copy: {dest: ~page, content: '${v}'}}",
+        "{shell: '%s', changed_when: false}".formatted(test),
+        "{name: enable in haproxy, shell: echo in >>~log, delegate_to: localhost}");
+    plumb(0, "apply site.yml -e v=good");
+    sh("rm ~log");
+  }
+
+  @Test
+  void leavesAHostOutWhoseTestFailsInAnotherWayAfterTheUndo() {
+    releaseBehindBalancer(
+        "if grep -q bad ~page; then touch ~schema; exit 1; fi; ! test -e ~schema || { echo schema; exit 7; }");
+
+    assertThat(failingRelease()).contains("out of a balancer");
+
+    assertThat(file("log")).hasContent("out");
+  }
+
+  @Test
+  void leavesAnUndoneHostOutThatNothingShowsToWork() {
+    declareDrainingTasks("drain in haproxy", "enable in haproxy", "command: rm ~none");
+
+    assertThat(failingRelease()).contains("out of a balancer");
+
+    assertThat(file("log")).hasContent("out");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "lineinfile: {path: ~log, line: in, state: absent}",
+        "command: 'true', when: false"
+      })
+  void returnsNoHostThatTheRunHasNotTakenOut(String drain) {
+    sh("touch ~log");
+    declare(
+        "{name: drain in haproxy, %s, delegate_to: localhost}".formatted(drain),
+        "{" + COPY + "}",
+        "fail: {}",
+        "{name: enable in haproxy, shell: echo in >>~log, delegate_to: localhost}");
+
+    assertThat(failingRelease()).doesNotContain("out of a balancer");
+
+    assertThat(file("log")).isEmptyFile();
   }
 
   @ParameterizedTest
@@ -310,7 +358,7 @@ class ReleaseUndoTest extends TeamFixture {
   void runsNoOtherTaskThatAnUndoneHostHasMissed(String first, String last) {
     declareDrainingTasks(first, last, "fail: {}");
 
-    failingRelease();
+    assertThat(failingRelease()).doesNotContain("out of a balancer");
 
     assertThat(file("log")).hasContent("out");
   }

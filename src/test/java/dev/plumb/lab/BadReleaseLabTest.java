@@ -106,11 +106,7 @@ class BadReleaseLabTest {
         """))
         .contains("a redirect to the same address", "works again");
 
-    assertThat(
-            apply(
-                0,
-                "node0",
-                link.formatted("other") + "- file: {path: /srv/1/index.html, state: absent}"))
+    assertThat(apply(0, "node0", link.formatted("other") + "- command: rm /srv/1/index.html"))
         .contains("with 403. Before the run, the answer was 200.");
   }
 

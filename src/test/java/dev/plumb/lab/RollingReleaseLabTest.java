@@ -116,10 +116,12 @@ class RollingReleaseLabTest {
     assertBothServe("v1");
 
     Files.writeString(project.resolve("site.yml"), DRAINING_TASKS);
+    Files.writeString(
+        project.resolve("health.yml"), "- {hosts: 'node1:node2', tasks: [web_health: ]}");
     plumb(0, "apply site.yml -e release=v2 -e life=1d");
     assertBothServe("v2");
 
-    assertThat(plumb(3, "apply site.yml -e release=v3 -e life=8"))
+    assertThat(plumb(3, "apply site.yml -e release=v3 -e life=8 --health health.yml"))
         .contains("shop.service on node1 went down, and runs again.");
     assertBothServe("v2");
   }

@@ -201,23 +201,31 @@ public final class ChangedMachine {
     return effects.stream().flatMap(each -> each.paths().stream());
   }
 
-  public synchronized boolean hasChangedBelow(String directory) {
-    return paths().anyMatch(use -> use.path().value().startsWith(directory + "/"));
+  public synchronized boolean hasChanged(String pattern) {
+    return paths().anyMatch(use -> use.path().value().matches(pattern));
   }
 
-  /** Returns whether tasks have written a tree or a link, and have removed nothing for good. */
-  public synchronized boolean hasOnlyReleased() {
+  /**
+   * Returns whether tasks have replaced a directory that has one of some others, by a link or a
+   * tree, and have changed no file elsewhere. Such a file could close a site on purpose.
+   *
+   * @param isUnfinished whether the task that replaces a removed one may have failed
+   */
+  public synchronized boolean hasOnlyReplaced(List<String> directories, boolean isUnfinished) {
     List<PathUse> releases =
         paths()
+            .filter(use -> directories.stream().anyMatch(use.path()::contains))
             .filter(
                 use ->
                     use.access() == PathUse.Access.LINK
-                        || (use.tree() && use.access() == PathUse.Access.WRITES))
+                        || (use.tree() && use.access() == PathUse.Access.WRITES)
+                        || (isUnfinished && use.access() == PathUse.Access.REMOVES))
             .toList();
     return !releases.isEmpty()
         && paths()
-            .filter(use -> use.access() == PathUse.Access.REMOVES)
-            .allMatch(gone -> releases.stream().anyMatch(use -> gone.mayChange(use.path())));
+            .filter(use -> !use.tree() || use.access() == PathUse.Access.REMOVES)
+            .filter(use -> use.access() != PathUse.Access.DIRECTORY)
+            .allMatch(use -> releases.stream().anyMatch(each -> use.mayChange(each.path())));
   }
 
   /** Lets later comparisons expect all that ran before, also what a task has stopped. */

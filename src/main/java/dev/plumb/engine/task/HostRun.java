@@ -62,6 +62,7 @@ public final class HostRun implements HandlerHost {
   private volatile BlockState blockState;
   private StartedRoles startedRoles = new StartedRoles();
   private volatile boolean isUnreachable;
+  private volatile Status latest = Status.SKIPPED;
   private boolean isStoppedByOther;
   private Optional<Object> batch = Optional.empty();
   private boolean isExcluded;
@@ -414,8 +415,14 @@ public final class HostRun implements HandlerHost {
   /** Counts the end of a task for the recap. */
   public void count(Status status, Excuse excuse) {
     counts.add(status, excuse);
+    latest = status;
     isUnreachable |=
         excuse == Excuse.NONE && (status == Status.UNREACHABLE || status == Status.LOCKED);
+  }
+
+  /** Returns the status of its latest task. */
+  public Status latest() {
+    return latest;
   }
 
   public HostSummary summary() {

@@ -148,6 +148,14 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
         && setupOf(site).equals(before.setupOf(site));
   }
 
+  /** Returns the directories from which nginx serves files. */
+  public List<String> roots() {
+    return setups.stream()
+        .filter(each -> each.startsWith("root=/"))
+        .map(each -> each.substring("root=".length()).replaceFirst("(?<=.)/+$", ""))
+        .toList();
+  }
+
   private List<String> setupOf(Site site) {
     return setups.stream().filter(each -> each.startsWith(site.program + "=")).sorted().toList();
   }

@@ -1,6 +1,7 @@
 # Defines "web_servers", which sends nothing. It prints "PORT NAME SCHEME ADDRESS PROGRAM" for each site; NAME can be "-".
 # Port 0 stands for a process, and has "listens" or "deaf" as its name. With these words as its program, the name is something else:
 # "open" and "published" have a port, and "setup" has "PROGRAM=TEXT", which stays the same while that server has the same routes.
+# It can also be "root=DIRECTORY", from which nginx serves files.
 programs='nginx|haproxy|apache2|httpd|lighttpd|caddy|gunicorn|uvicorn|hypercorn|daphne|waitress-serve|puma|unicorn|next-server|http.server|docker-proxy'
 
 # Arguments: the words of a process. Sets $program if it is one of these, also behind an interpreter.
@@ -54,7 +55,7 @@ nginx_directives() (
   set -- /dev/null
   set +f
   for file in $pattern; do [ ! -f "$file" ] || set -- "$@" "$file"; done
-  grep -ohE '#.*|\b(http|stream|mail|server)\s*(\{|#|$)|\b(include|listen|server_name)\s[^;]*' "$@" | while read -r directive rest; do
+  grep -ohE '#.*|\b(http|stream|mail|server)\s*(\{|#|$)|\b(include|listen|server_name|root|alias)\s[^;]*' "$@" | while read -r directive rest; do
     rest=${rest#[\"\']} rest=${rest%[\"\']}
     if [ "$directive" = include ]; then nginx_directives "$rest" $((depth + 1)); else printf '%s\n' "${directive%[\{#]} $rest"; fi
   done
@@ -66,6 +67,7 @@ nginx_sites() {
     function flush(  port) { for (port in ports) print "site", port, name; split("", ports); name = "-" }
     $1 ~ /^(http|stream|mail)$/ { part = $1 }
     $1 == "server" { flush() }
+    $1 == "root" || $1 == "alias" { print "root", $2 }
     $1 == "server_name" && name == "-" && $2 ~ /^[A-Za-z0-9][-A-Za-z0-9.]*$/ { name = $2 }
     $1 == "listen" && !/[ \t](quic|udp)/ {
       sub(/.*:/, "", $2)
@@ -108,6 +110,7 @@ sites() {
     BEGIN { relays = program ~ /nginx|haproxy/; if (!relays) tls[443] = tls[8443] = 1 }
     $1 == "site" { names[$2] = names[$2] " " $3 }
     $1 == "routes" { print 0, program "=" $2, "-", "-", "setup" }
+    $1 == "root" { print 0, "root=" $2, "-", "-", "setup" }
     $1 == "tls" { tls[$2] = 1 }
     $1 == "other" { other[$2] = 1 }
     $1 == "socket" || $1 == "unix" { listens = 1 }
