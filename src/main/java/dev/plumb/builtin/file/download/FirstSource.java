@@ -33,6 +33,8 @@ record FirstSource(String ofFile, String inDirectory) {
   /** Returns the variables of download-notes.sh. */
   Map<String, String> environment(RemotePath dest) {
     return Map.of(
-        "PLUMB_DEST", dest.value(), "PLUMB_SOURCE", ofFile, "PLUMB_SOURCE_INSIDE", inDirectory);
+        "PLUMB_DESTINATION", dest.value(),
+        "PLUMB_SOURCE", ofFile,
+        "PLUMB_SOURCE_INSIDE", inDirectory);
   }
 }

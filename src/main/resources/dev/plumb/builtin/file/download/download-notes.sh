@@ -6,7 +6,7 @@
 digest_of() { sha256sum <"$1" | cut -c 1-64; }
 
 # declared_url PATH: prints the digest of the URL that the run names for the task's file.
-declared_url() { if [ "$1" = "$PLUMB_DEST" ]; then echo "$PLUMB_SOURCE"; else echo "$PLUMB_SOURCE_INSIDE"; fi; }
+declared_url() { if [ "$1" = "$PLUMB_DESTINATION" ]; then echo "$PLUMB_SOURCE"; else echo "$PLUMB_SOURCE_INSIDE"; fi; }
 
 # read_note PATH
 read_note() {
