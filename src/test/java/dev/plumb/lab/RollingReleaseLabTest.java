@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,10 +119,12 @@ class RollingReleaseLabTest {
     Files.writeString(project.resolve("site.yml"), DRAINING_TASKS);
     Files.writeString(
         project.resolve("health.yml"), "- {hosts: 'node1:node2', tasks: [web_health: ]}");
+    Files.writeString(
+        project.resolve("plumb.yml"), "\nhealth: health.yml", StandardOpenOption.APPEND);
     plumb(0, "apply site.yml -e release=v2 -e life=1d");
     assertBothServe("v2");
 
-    assertThat(plumb(3, "apply site.yml -e release=v3 -e life=8 --health health.yml"))
+    assertThat(plumb(3, "apply site.yml -e release=v3 -e life=8"))
         .contains("shop.service on node1 went down, and runs again.");
     assertBothServe("v2");
   }
