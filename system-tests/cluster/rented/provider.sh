@@ -14,7 +14,7 @@ source "$here/../lab/lib/cgroups.sh"
 source "$here/../lab/lib/closed.sh"
 
 readonly mirror=mirror.provider.test provider_ca=/usr/local/share/ca-certificates/provider.crt
-# As in docs/cluster-reference.md, "Ports".
+# As in docs/reference/cluster-reference.md, "Ports".
 declare -rA tcp_ports=([swarm]='2377,7946,22000' [mesos]='179,2181,2379,2380,2888,3888,5050,5051,7946,22000,32768:60999')
 
 provider() {

@@ -20,7 +20,7 @@ def converge(recording: Recording, arguments: str) -> None:
 
 def tutorial(recording: Recording) -> None:
     """Writes the page's files and runs its commands, in their order. A lab host replaces the hosts that it names."""
-    page = (recording.release / "docs/tutorial.md").read_text()
+    page = next(recording.release.glob("docs/**/tutorial.md")).read_text()
     inventory = json.dumps({"web": {"hosts": {"web1": LAB.variables("node0") | {"ansible_user": "deploy"}}}})
     # The role of `init` writes below ~, which is the account's real home directory whatever HOME is.
     recording.write("inventory/host_vars/localhost.yml", json.dumps({"hello_directory": str(recording.home / "plumb-hello")}))

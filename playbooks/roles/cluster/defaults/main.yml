@@ -1,7 +1,7 @@
 # Defaults that several roles share; each of them depends on this role. Override them in the inventory or with -e.
 # meta/argument_specs.yml has the type and description of each setting of all roles.
 
-# mesos or swarm; see docs/cluster.md.
+# mesos or swarm; see docs/guide/cluster.md.
 stack: mesos
 # For the stack mesos: calico or weave.
 network_provider: calico

@@ -1,5 +1,5 @@
 # The settings of the cluster: the type and description of each, and of the keys within it. Each run checks the inventory against them,
-# "plumb schema --inventory" prints them for editors, and docs/cluster-settings.md is made from them. docs/variables.md explains the keys.
+# "plumb schema --inventory" prints them for editors, and docs/reference/cluster-settings.md is made from them. docs/guide/variables.md explains the keys.
 # The defaults are in each role's defaults/main.yml.
 argument_specs:
   plumb_inventory:

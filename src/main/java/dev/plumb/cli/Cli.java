@@ -113,7 +113,7 @@ public final class Cli {
           "rollback",
           "To take a run back: plumb undo last",
           "config",
-          "Defaults for options are in plumb.yml: see docs/commands.md");
+          "Defaults for options are in plumb.yml: see docs/reference/commands.md");
 
   private final ProcessEnvironment environment;
 

@@ -50,7 +50,7 @@ class AnsiblePlaybookTest {
   @Test
   void lacksOnlyTheMagicVariablesThatTheManualNames() throws IOException {
     String documented =
-        Files.readAllLines(Path.of("docs/ansible-reference.md")).stream()
+        Files.readAllLines(Path.of("docs/reference/ansible-reference.md")).stream()
             .filter(line -> line.startsWith("- Ansible always defines"))
             .findFirst()
             .orElseThrow()

@@ -43,17 +43,17 @@ class ConsoleExamplesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "docs/tutorial.md",
-        "docs/variables.md",
-        "docs/templates.md",
-        "docs/blocks.md",
-        "docs/check-and-plans.md",
-        "docs/coming-from-ansible.md",
-        "docs/connections.md",
-        "docs/secrets.md",
-        "docs/troubleshooting.md",
-        "docs/leftovers-and-undo.md",
-        "docs/team.md"
+        "docs/guide/tutorial.md",
+        "docs/guide/variables.md",
+        "docs/guide/templates.md",
+        "docs/guide/blocks.md",
+        "docs/guide/check-and-plans.md",
+        "docs/guide/coming-from-ansible.md",
+        "docs/guide/connections.md",
+        "docs/guide/secrets.md",
+        "docs/guide/troubleshooting.md",
+        "docs/guide/leftovers-and-undo.md",
+        "docs/guide/team.md"
       })
   void printWhatThePageShows(String name) throws IOException {
     String page = Files.readString(Path.of(name));

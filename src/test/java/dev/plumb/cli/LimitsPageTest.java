@@ -16,7 +16,7 @@ class LimitsPageTest {
   @Test
   void hasATestForEachRow() throws IOException {
     List<String> rows =
-        Files.readAllLines(Path.of("docs/limits.md")).stream()
+        Files.readAllLines(Path.of("docs/reference/limits.md")).stream()
             .filter(
                 line -> line.startsWith("| ") && !line.matches("\\| (input|---) .*|.*\\| none:.*"))
             .map(line -> line.substring(2))

@@ -18,7 +18,7 @@ class ReferenceTest {
 
   @Test
   void isUpToDate() throws IOException {
-    Path page = Path.of("docs/commands.md");
+    Path page = Path.of("docs/reference/commands.md");
     if (Boolean.getBoolean("plumb.record")) {
       Files.writeString(page, ReferencePage.of(reference));
     }

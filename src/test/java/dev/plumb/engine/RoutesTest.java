@@ -268,7 +268,7 @@ class RoutesTest {
   /** {@code -Dplumb.record=true} rewrites the table. */
   @Test
   void listsTheExceptionsInTheManual() throws IOException {
-    Path page = Path.of("docs/routes.md");
+    Path page = Path.of("docs/reference/routes.md");
     String marker = "<!-- generated -->\n";
     String text = Files.readString(page);
     String expected = text.substring(0, text.indexOf(marker)) + marker + RouteExceptions.table();

@@ -220,7 +220,7 @@ class OutagesLabTest {
   @Tag("long")
   @NewHosts({"node0", "node1", "node2"})
   void printsWhatTheGuideShows() throws IOException {
-    Path file = Path.of("docs/safe-apply.md");
+    Path file = Path.of("docs/guide/safe-apply.md");
     String page = Files.readString(file);
     Matcher parts =
         Pattern.compile("(?s)# web.yml\n(.*?)```.*?\\$ plumb apply web.yml (.*?)\n(.*?)```")

@@ -69,7 +69,7 @@ class ReadmeClusterLabTest {
   @Test
   void keepsWhatTheManualFetchesPrivate(@TempDir Path home) throws IOException {
     String commands =
-        Files.readAllLines(Path.of("docs/cluster-reference.md")).stream()
+        Files.readAllLines(Path.of("docs/reference/cluster-reference.md")).stream()
             .filter(line -> line.matches("    .*plumb run node0 -m fetch .*"))
             .collect(Collectors.joining(" && "))
             .replace("~", home.toString());

@@ -177,7 +177,7 @@ class TwinsLabTest {
             "web1 has no user ann",
             "Not tested: no fault was found");
 
-    String manual = Files.readString(Path.of("docs/twins.md"));
+    String manual = Files.readString(Path.of("docs/guide/twins.md"));
     int recipe = manual.indexOf("# tests/prepare.yml");
     write("tests/prepare.yaml", manual.substring(recipe, manual.indexOf("```", recipe)));
     assertThat(test(0, "--fail-untested")).contains("Test passed.").doesNotContain("Twins lack");

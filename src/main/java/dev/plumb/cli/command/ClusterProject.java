@@ -15,14 +15,27 @@ import java.util.stream.Stream;
 record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironment environment) {
 
   private static final String INVENTORY = "inventory/hosts.yml";
-  private static final List<String> PAGES =
-      List.of("cluster.md", "cluster-reference.md", "cluster-settings.md", "notebook.md");
+  private static final List<Path> PAGES =
+      List.of(
+          Path.of("docs/guide/cluster.md"),
+          Path.of("docs/guide/notebook.md"),
+          Path.of("docs/reference/cluster-reference.md"),
+          Path.of("docs/reference/cluster-settings.md"));
+
+  /** A project has its pages side by side, next to its playbooks. */
+  private static final Pattern WAY_UP =
+      Pattern.compile("(?<=]\\()\\.\\./(?:guide|reference|\\.\\.)/");
 
   /** A link to a page of the manual that a project lacks. */
   private static final Pattern OTHER_PAGE =
       Pattern.compile(
           "\\[([^\\]]*)]\\((?!#|https?:|playbooks/|%s)[^)]*\\)"
-              .formatted(String.join("|", PAGES.stream().map(Pattern::quote).toList())));
+              .formatted(
+                  String.join(
+                      "|",
+                      PAGES.stream()
+                          .map(page -> Pattern.quote(page.getFileName().toString()))
+                          .toList())));
 
   /** Writes a project with its own playbooks, and returns the number of files. */
   int copy() {
@@ -36,11 +49,9 @@ record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironmen
           }
         }
       }
-      for (String page : PAGES) {
-        String text = Files.readString(home.resolve("docs").resolve(page));
-        files.add(
-            page,
-            OTHER_PAGE.matcher(text.replace("](../playbooks/", "](playbooks/")).replaceAll("$1"));
+      for (Path page : PAGES) {
+        String text = WAY_UP.matcher(Files.readString(home.resolve(page))).replaceAll("");
+        files.add(page.getFileName().toString(), OTHER_PAGE.matcher(text).replaceAll("$1"));
       }
     } catch (IOException e) {
       throw incomplete(e.getMessage() + " cannot be read");

@@ -156,7 +156,7 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
       text.append("    %d. %s\n".formatted(i + 1, steps.get(i).replace("\n", "\n       ")));
     }
     return text
-        + (options.linked() ? ".plumb/installed/docs/" : "")
+        + (options.linked() ? ".plumb/installed/docs/guide/" : "")
         + "cluster.md there is the manual.\n";
   }
 }

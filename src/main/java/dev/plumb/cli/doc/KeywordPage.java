@@ -4,7 +4,7 @@ import dev.plumb.project.playbook.Keyword;
 import java.util.Comparator;
 import java.util.List;
 
-/** Generates docs/keywords.md from the keywords that the readers use. */
+/** Generates docs/reference/keywords.md from the keywords that the readers use. */
 final class KeywordPage {
 
   private KeywordPage() {}

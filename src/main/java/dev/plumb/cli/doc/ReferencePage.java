@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The reference as {@code docs/commands.md}. */
+/** The reference as {@code docs/reference/commands.md}. */
 public final class ReferencePage {
 
   private ReferencePage() {}

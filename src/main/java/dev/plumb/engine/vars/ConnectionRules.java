@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The values that plumb accepts for Ansible's variables of connection and become plugins, if it
  * cannot do everything that they ask for. Those that only tune Ansible are not here: they are
- * ignored. {@code docs/connection-variables.md} lists all of them.
+ * ignored. {@code docs/reference/connection-variables.md} lists all of them.
  */
 public final class ConnectionRules {
 

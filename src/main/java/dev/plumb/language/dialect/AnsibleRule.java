@@ -4,7 +4,7 @@ import dev.plumb.diagnostic.Language;
 
 /**
  * A behaviour of Ansible that plumb has only in Ansible content, because a plumb project must keep
- * its own. The table in {@code docs/ansible-reference.md} is generated from this list.
+ * its own. The table in {@code docs/reference/ansible-reference.md} is generated from this list.
  */
 public enum AnsibleRule {
   // Playbooks

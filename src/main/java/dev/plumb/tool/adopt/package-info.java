@@ -1,4 +1,4 @@
-/** {@code plumb adopt}: the state of a host as edits of the project. See docs/adopt.md. */
+/** {@code plumb adopt}: the state of a host as edits of the project. See docs/guide/adopt.md. */
 @NullMarked
 package dev.plumb.tool.adopt;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
-/** Finds forms that worked in the first release only: see {@code docs/upgrading-from-0.1.md}. */
+/** Finds forms that worked in the first release only: see {@code docs/guide/upgrading.md}. */
 final class ChangedMeanings {
 
   private record Form(Pattern pattern, String advice) {}

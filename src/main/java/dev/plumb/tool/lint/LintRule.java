@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The rules of {@code plumb lint}. Each can be switched off. {@code docs/lint.md} describes them; a
+ * The rules of {@code plumb lint}. Each can be switched off. {@code docs/reference/lint.md} describes them; a
  * test lints its examples.
  */
 public enum LintRule {

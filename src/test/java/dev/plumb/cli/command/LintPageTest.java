@@ -30,7 +30,7 @@ class LintPageTest {
   @TempDir private Path folder;
 
   private static List<String> sections() throws IOException {
-    return List.of(Files.readString(Path.of("docs/lint.md")).split("\n## "));
+    return List.of(Files.readString(Path.of("docs/reference/lint.md")).split("\n## "));
   }
 
   private static List<String> examples(String section) {

@@ -73,7 +73,7 @@ class ClusterSettingsPageTest {
 
   @Test
   void isUpToDate() throws IOException {
-    Path page = Path.of("docs/cluster-settings.md");
+    Path page = Path.of("docs/reference/cluster-settings.md");
     if (Boolean.getBoolean("plumb.record")) {
       Files.writeString(page, page());
     }
@@ -92,7 +92,7 @@ class ClusterSettingsPageTest {
             Set these in `inventory/hosts.yml`, or for one run with `-e`. The defaults are those of an inventory that lacks the setting; a new project chooses others for some.
             A computed default is in its role's `defaults/main.yml`.
 
-            Each run warns of a [misspelt name](variables.md#misspelt-names), a wrong type and an unknown key. The first command below does so without a host. The second writes a schema for your editor.
+            Each run warns of a [misspelt name](../guide/variables.md#misspelt-names), a wrong type and an unknown key. The first command below does so without a host. The second writes a schema for your editor.
 
                 plumb lint playbooks/cluster.yml --fail-on-rule misspelt-variable --fail-on-rule invalid-setting
                 plumb schema --inventory >inventory.schema.json

@@ -33,7 +33,7 @@ class ModulePageTest {
 
   @Test
   void isUpToDateForKeywords() throws IOException {
-    assertUpToDate(Path.of("docs/keywords.md"), KeywordPage.of(PlaybookKeywords.all()));
+    assertUpToDate(Path.of("docs/reference/keywords.md"), KeywordPage.of(PlaybookKeywords.all()));
   }
 
   private static void assertUpToDate(Path page, String now) throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class AnsibleRuleTest {
 
-  private static final Path PAGE = Path.of("docs/ansible-reference.md");
+  private static final Path PAGE = Path.of("docs/reference/ansible-reference.md");
   private static final String BEGIN = "<!-- rules: generated from AnsibleRule -->\n";
 
   @Test

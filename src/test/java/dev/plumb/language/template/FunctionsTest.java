@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FunctionsTest {
 
-  private static final Path DOC = Path.of("docs/functions.md");
+  private static final Path DOC = Path.of("docs/reference/functions.md");
 
   private static final Scope NO_VARIABLES =
       new Scope() {

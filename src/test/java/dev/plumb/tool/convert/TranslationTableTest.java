@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Generates the table of translations in the documentation with {@code -Dplumb.record=true}. */
 class TranslationTableTest {
 
-  private static final Path PAGE = Path.of("docs/ansible-reference.md");
+  private static final Path PAGE = Path.of("docs/reference/ansible-reference.md");
   private static final String HEAD = "| Jinja2 | FreeMarker |\n| --- | --- |\n";
 
   private static final Map<String, ValueKind> TYPES =

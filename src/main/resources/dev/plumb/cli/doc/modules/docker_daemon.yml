@@ -6,7 +6,7 @@ notes:
   - >-
     dockerd is reloaded if one reload applies every change, as for registry mirrors and labels. A removed key, a change of `log-level` (or of `debug` while that is set), and a file that dockerd has not read since its last change need a restart. Without live-restore, a restart stops all containers; the change reports that.
   - >-
-    If dockerd rejects a reload or fails with new files, plumb [restores the former ones](../cluster-reference.md#a-setting-that-stops-a-daemon) and quotes dockerd's reason.
+    If dockerd rejects a reload or fails with new files, plumb [restores the former ones](../reference/cluster-reference.md#a-setting-that-stops-a-daemon) and quotes dockerd's reason.
   - >-
     Hosts restart one at a time, stopped ones first. Each must answer and be connected to its cluster store before the next one restarts; without `ss`, plumb does not wait for the store. A dockerd that runs but does not answer fails the task and is not restarted.
 returns:

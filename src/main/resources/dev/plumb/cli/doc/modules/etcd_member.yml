@@ -17,7 +17,7 @@ notes:
     TLS between members is turned on in two passes: each member restarts with certificates, then each changes its URLs. In a cluster of one or two members, a restart is a short outage.
   - >-
     `allow_none` with `state: absent` on all hosts ends the cluster in one round. It is refused while a member's host is unreachable or excluded by `--limit`.
-  - If a member fails with new files, plumb [restores the former ones](../cluster-reference.md#a-setting-that-stops-a-daemon).
+  - If a member fails with new files, plumb [restores the former ones](../reference/cluster-reference.md#a-setting-that-stops-a-daemon).
 returns:
   name, endpoint: The member's name and client URL.
   cluster_id, member_id: The IDs in hexadecimal, if the member answers.

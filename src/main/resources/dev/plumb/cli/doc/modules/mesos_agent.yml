@@ -1,7 +1,7 @@
 notes:
   - >-
     A change of the hostname, port, attributes or resources gives the agent a new ID and loses its tasks, so it needs `allow_agent_id_change`. The agent is not drained first: frameworks relaunch its tasks. From Mesos 1.5 on, additions need no permission with the reconfiguration policy `additive`.
-  - If an agent fails with new files, plumb [restores the former ones](../cluster-reference.md#a-setting-that-stops-a-daemon).
+  - If an agent fails with new files, plumb [restores the former ones](../reference/cluster-reference.md#a-setting-that-stops-a-daemon).
 returns:
   registered: Whether the agent reports that it is registered.
 examples: |

@@ -5,7 +5,7 @@ notes:
     The log of a single master cannot be migrated, so growing from one master needs `allow_registry_loss`. From three to five, the three get the larger quorum before the new ones start. More masters in the ensemble than declared are refused.
   - >-
     Mesos creates its log only with an odd number of masters, so `allow_even` cannot start a new cluster: start three, then change to two or four. One of two masters cannot be replaced. Both cases are refused.
-  - If a master fails with new files, plumb [restores the former ones](../cluster-reference.md#a-setting-that-stops-a-daemon).
+  - If a master fails with new files, plumb [restores the former ones](../reference/cluster-reference.md#a-setting-that-stops-a-daemon).
 returns:
   leader: Whether this master is the elected one.
 examples: |

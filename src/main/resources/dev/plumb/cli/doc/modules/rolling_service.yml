@@ -2,7 +2,7 @@ notes:
   - >-
     Stopped services are started first. Running ones restart one at a time, and each must serve before the next follows.
   - >-
-    If the service fails with new files, plumb [restores the former ones](../cluster-reference.md#a-setting-that-stops-a-daemon): its unit, its drop-ins, and the files of `restart_when_newer` below `/etc`.
+    If the service fails with new files, plumb [restores the former ones](../reference/cluster-reference.md#a-setting-that-stops-a-daemon): its unit, its drop-ins, and the files of `restart_when_newer` below `/etc`.
 examples: |
   - name: restart cron on one host after another when its options have changed
     rolling_service:

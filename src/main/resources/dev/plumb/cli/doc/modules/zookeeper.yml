@@ -4,7 +4,7 @@ notes:
   - >-
     Other members or another ID for a server that has data are refused, unless `allow_membership_change` is set.
   - If a server's journal shows that it cannot load its data while a majority serves, the data is renamed to `version-2.removed-TIME` and the server rejoins.
-  - If a server fails with new files, plumb [restores the former ones](../cluster-reference.md#a-setting-that-stops-a-daemon).
+  - If a server fails with new files, plumb [restores the former ones](../reference/cluster-reference.md#a-setting-that-stops-a-daemon).
 returns:
   mode: The server's mode, such as `leader` or `follower`.
 examples: |
