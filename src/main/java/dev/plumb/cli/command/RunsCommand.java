@@ -1,7 +1,10 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
+import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ReportOptions;
+import dev.plumb.cli.option.RunWords;
+import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.PastRun;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.process.ExitStatus;
@@ -10,10 +13,12 @@ import dev.plumb.tool.history.RecordedRun;
 import dev.plumb.tool.history.Repetitions;
 import dev.plumb.tool.history.RunHistory;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -21,9 +26,11 @@ import picocli.CommandLine.ParseResult;
 public final class RunsCommand implements Subcommand<RunsCommand.Options> {
 
   private static final int LISTED = 30;
+  private static final String INVENTORY = "--inventory";
 
   /** The options of the command. */
-  public record Options(List<String> words, boolean all, ReportOptions reporting) {}
+  public record Options(
+      List<String> words, boolean all, List<String> inventories, ReportOptions reporting) {}
 
   @Override
   public Usage usage() {
@@ -42,7 +49,15 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
   public void declare(CommandSpec spec) {
     Flags.verb(spec, "0..3");
     Flags.flag(spec, "List all runs instead of the latest " + LISTED + ".", "--all");
+    Flags.values(
+        spec, "FILE", "Consider only the runs of this inventory, also for last.", "-i", INVENTORY);
     ReportOptions.declare(spec);
+  }
+
+  /** The project's default inventory must not hide the runs of the others. */
+  @Override
+  public List<String> defaults(ParseResult given, ProcessEnvironment environment) {
+    return ProjectSettings.asArgumentsWithoutInventory(given, environment);
   }
 
   @Override
@@ -50,6 +65,7 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     return new Options(
         Flags.positionals(given),
         Flags.has(given, "--all"),
+        Flags.all(given, INVENTORY),
         ReportOptions.read(given, environment));
   }
 
@@ -61,23 +77,59 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     if ((words.isEmpty() || verb.equals("diff")) && !options.reporting().files().isEmpty()) {
       throw Flags.invalid("runs", "makes reports only of one run: runs show ID");
     }
+    List<String> ids =
+        history.ids().stream()
+            .filter(id -> isSelected(id, history, options.inventories(), environment))
+            .toList();
+    Function<String, RecordedRun> read =
+        id -> history.read(id.equals(RunHistory.LAST) ? last(ids, options.inventories()) : id);
     if (words.isEmpty()) {
-      list(history, options.all(), environment);
+      list(history, ids, options.all(), environment);
     } else if (verb.equals("show") && words.size() == 2) {
-      PastRun.report(history.read(words.get(1)).timeline(), options.reporting(), environment);
+      PastRun.report(read.apply(words.get(1)).timeline(), options.reporting(), environment);
     } else if (verb.equals("diff") && words.size() == 3) {
-      diff(history.read(words.get(1)), history.read(words.get(2)), environment.out());
+      diff(read.apply(words.get(1)), read.apply(words.get(2)), environment.out());
     } else if (words.size() == 1) {
-      PastRun.report(history.read(verb).timeline(), options.reporting(), environment);
+      PastRun.report(read.apply(verb).timeline(), options.reporting(), environment);
     } else {
       throw Flags.invalid("runs", "takes list, show ID, or diff ID ID");
     }
     return ExitStatus.DONE.number();
   }
 
-  private static void list(RunHistory history, boolean all, ProcessEnvironment environment) {
+  /** Returns whether a run has read one of the inventories, or a file in such a directory. */
+  private static boolean isSelected(
+      String id, RunHistory history, List<String> inventories, ProcessEnvironment environment) {
+    if (inventories.isEmpty()) {
+      return true;
+    }
+    List<String> own;
+    try {
+      own = RunWords.values(history.read(id).command(), INVENTORY);
+    } catch (BadInputException _) {
+      // A run of a newer plumb may be of this inventory, and is reported where it is read.
+      return true;
+    }
+    Function<String, Path> path = name -> environment.workingDirectory().resolve(name).normalize();
+    return (own.isEmpty() ? Inventories.sourcesOrNone(own, Inventories.DEFAULT, environment) : own)
+        .stream()
+            .map(path)
+            .anyMatch(file -> inventories.stream().map(path).anyMatch(file::startsWith));
+  }
+
+  private static String last(List<String> ids, List<String> inventories) {
+    if (ids.isEmpty() && !inventories.isEmpty()) {
+      throw new BadInputException(
+          "Unknown run",
+          "No recorded run has the inventory %s. To list the runs:\n    plumb runs"
+              .formatted(String.join(" or ", inventories)));
+    }
+    return ids.isEmpty() ? RunHistory.LAST : ids.getFirst();
+  }
+
+  private static void list(
+      RunHistory history, List<String> ids, boolean all, ProcessEnvironment environment) {
     PrintStream out = environment.out();
-    List<String> ids = history.ids();
     List<RecordedRun> runs = new ArrayList<>();
     int refused = 0;
     for (String id : all ? ids : ids.subList(0, Math.min(LISTED, ids.size()))) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
@@ -295,14 +296,28 @@ public final class ProjectSettings {
    * @throws BadInputException for all unknown settings and invalid values
    */
   public static List<String> asArguments(ParseResult given, ProcessEnvironment environment) {
+    return asArguments(given, _ -> true, environment);
+  }
+
+  /** Returns the same for a command whose option --inventory has no default. */
+  public static List<String> asArgumentsWithoutInventory(
+      ParseResult given, ProcessEnvironment environment) {
+    return asArguments(given, option -> !option.equals("--inventory"), environment);
+  }
+
+  private static List<String> asArguments(
+      ParseResult given, Predicate<String> hasDefault, ProcessEnvironment environment) {
+    Predicate<String> isMissing =
+        hasDefault.and(
+            option ->
+                given.commandSpec().findOption(option) != null && !given.hasMatchedOption(option));
     List<Diagnostic> warnings = new ArrayList<>();
     Value.Entries settings = read(environment, warnings).orElse(Value.map(Map.of()));
     environment.printProblems(warnings);
     Diagnostics problems = new Diagnostics();
     if (warnings.stream().anyMatch(ProblemKind.UNSAFE_SETTINGS::matches)
         && settings.get("inventory").isEmpty()
-        && given.commandSpec().findOption("--inventory") != null
-        && !given.hasMatchedOption("--inventory")) {
+        && isMissing.test("--inventory")) {
       problems.add(
           Diagnostic.error(
               "No inventory",
@@ -330,9 +345,7 @@ public final class ProjectSettings {
                                 FILE,
                                 String.join(", ", names),
                                 DidYouMean.suggestion(key, names))));
-              } else if (option != null
-                  && given.commandSpec().findOption(option) != null
-                  && !given.hasMatchedOption(option)) {
+              } else if (option != null && isMissing.test(option)) {
                 add(option, value, words, problems);
               }
             });

@@ -48,6 +48,24 @@ class RunsTest {
   }
 
   @Test
+  void selectsTheRunsOfAnInventoryButNotByTheSetting() throws IOException {
+    Files.createDirectory(folder.resolve("production"));
+    write("production/hosts.yml", "all: {hosts: {b: {ansible_connection: local}}}");
+    write("plumb.yml", "inventory: " + file("hosts.yml"));
+    plumb("check", file("site.yml"), "-i", file("production/hosts.yml"), "-e", "text=live");
+    plumb("check", file("site.yml"), "-e", "text=trial");
+
+    assertThat(output("runs")).contains("text=live", "text=trial");
+    assertThat(output("runs", "-i", "./production/")).contains("text=live").hasLineCount(1);
+    assertThat(output("runs", "-i", "hosts.yml")).contains("text=trial").hasLineCount(1);
+    assertThat(output("runs", "show", "last")).contains("\na : ");
+    assertThat(output("runs", "show", "last", "-i", "production")).contains("\nb : ");
+    assertThat(output("runs", "-i", "prod")).isEqualTo("No recorded runs.\n");
+    assertThat(plumb("runs", "show", "last", "-i", "prod")).isEqualTo(5);
+    assertThat(output()).contains("No recorded run has the inventory prod.");
+  }
+
+  @Test
   void listsShowsAndComparesRuns() throws IOException {
     assertThat(apply("one")).isZero();
     assertThat(apply("two")).isZero();
