@@ -1,5 +1,5 @@
 # .github/workflows/cluster.yml for a linked cluster project, with a copy of plumb's action.yml in .github/actions/plumb.
-# README.md beside this file lists the variables, secrets and environments.
+# docs/guide/ci.md of plumb lists the variables, secrets and environments.
 name: cluster
 on:
   pull_request:

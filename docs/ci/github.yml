@@ -1,5 +1,5 @@
 # .github/workflows/plumb.yml, with a copy of plumb's action.yml in .github/actions/plumb.
-# README.md beside this file lists the variables, secrets and environments.
+# docs/guide/ci.md of plumb lists the variables, secrets and environments.
 name: plumb
 on:
   pull_request:
@@ -27,6 +27,8 @@ env:
   PLUMB_REVISION: ""
   PLUMB_ARCHIVE: ""
   PLUMB_SHA256: ""
+  # The hosts of all jobs, whatever the default in plumb.yml is.
+  PLUMB_INVENTORY: inventory/production
 
 permissions:
   contents: read
@@ -42,7 +44,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/plumb
         with:
-          command: test site.yml --base HEAD^
+          command: test site.yml -i ${{ env.PLUMB_INVENTORY }} --base HEAD^
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}
@@ -59,7 +61,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/plumb
         with:
-          command: plan site.yml --validate -o site.plan
+          command: plan site.yml -i ${{ env.PLUMB_INVENTORY }} --validate -o site.plan
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}
@@ -101,7 +103,7 @@ jobs:
           done
       - uses: ./.github/actions/plumb
         with:
-          command: plan site.yml --validate -o site.plan
+          command: plan site.yml -i ${{ env.PLUMB_INVENTORY }} --validate -o site.plan
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}
@@ -172,7 +174,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/plumb
         with:
-          command: check site.yml
+          command: check site.yml -i ${{ env.PLUMB_INVENTORY }}
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}
@@ -195,7 +197,7 @@ jobs:
           fetch-depth: 0 # a prune compares the commits that were applied with its own
       - uses: ./.github/actions/plumb
         with:
-          command: ${{ inputs.command }}
+          command: ${{ inputs.command }} -i ${{ env.PLUMB_INVENTORY }}
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}

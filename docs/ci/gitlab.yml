@@ -1,10 +1,11 @@
-# .gitlab-ci.yml. README.md beside this file lists the variables of the project.
+# .gitlab-ci.yml. docs/guide/ci.md of plumb lists the variables of the project.
 variables:
   # Either the full hash of a commit of plumb and its repository, or the URL of plumb-VERSION.tar.gz and its digest.
   PLUMB_REPOSITORY: ""
   PLUMB_REVISION: ""
   PLUMB_ARCHIVE: ""
   PLUMB_SHA256: ""
+  PLUMB_INVENTORY: inventory/production # the hosts of all jobs, whatever the default in plumb.yml is
   GIT_DEPTH: "0" # hosts name the commits that were applied
 
 default:
@@ -46,7 +47,7 @@ twins:
     PLUMB_LAB_DIR: $CI_BUILDS_DIR/plumb-lab # a volume, because the lab cannot be on an overlay
   script:
     # Only a merged results pipeline has the first of these.
-    - plumb test site.yml --base "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}" --report markdown=twins.md || exit $?
+    - plumb test site.yml -i "$PLUMB_INVENTORY" --base "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}" --report markdown=twins.md || exit $?
   artifacts:
     when: always
     expose_as: twins
@@ -57,7 +58,7 @@ plan:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
   environment: {name: plan, action: verify}
   script:
-    - plumb plan site.yml --validate -o site.plan $_login --report markdown=plan.md --report gitlab=quality.json --report junit=junit.xml || exit $?
+    - plumb plan site.yml -i "$PLUMB_INVENTORY" --validate -o site.plan $_login --report markdown=plan.md --report gitlab=quality.json --report junit=junit.xml || exit $?
   allow_failure:
     exit_codes: 2
   artifacts:
@@ -90,7 +91,7 @@ deploy:
           api "jobs/artifacts/refs%2Fmerge-requests%2F$_number%2F$_ref/raw/site.plan?job=plan" --create-dirs -o ".reviewed/$_number-$_ref" || true
         done
       done
-    - plumb plan site.yml --validate -o site.plan $_login --report markdown=plan.md || [ $? = 2 ]
+    - plumb plan site.yml -i "$PLUMB_INVENTORY" --validate -o site.plan $_login --report markdown=plan.md || [ $? = 2 ]
     - plumb apply --plan site.plan --reviewed .reviewed --allow-declared --safe $_login || exit $?
   allow_failure:
     exit_codes: 6
@@ -114,7 +115,7 @@ drift:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - plumb check site.yml $_login --report junit=junit.xml
+    - plumb check site.yml -i "$PLUMB_INVENTORY" $_login --report junit=junit.xml
   artifacts:
     when: always
     reports:
@@ -126,4 +127,4 @@ prune:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE == "web"
       when: manual
   script:
-    - plumb prune site.yml --yes $_login
+    - plumb prune site.yml -i "$PLUMB_INVENTORY" --yes $_login

@@ -125,7 +125,9 @@ class GitHub(Service):
     def job(self, name: str, request: str = "", command: str = "") -> int:
         write(self.work / "bin/gh", GH)
         (self.work / "bin/gh").chmod(0o755)
-        values = {f"env.{key}": value for key, value in self.source.items()} | {"github.token": "token", "inputs.command": command, "inputs.digest": self.digest}
+        recipe = load("docs/ci/github.yml")
+        values = {f"env.{key}": value for key, value in (recipe["env"] | self.source).items()}
+        values |= {"github.token": "token", "inputs.command": command, "inputs.digest": self.digest}
         if name != "twins":
             values |= {"secrets.SSH_KEY": self.lab.key.read_text(), "secrets.PLUMB_PLAN_KEY": "a-long-random-text",
                        "secrets.VAULT_PASSWORD": self.vault_password, "vars.KNOWN_HOSTS": self.lab.known_hosts.read_text()}
@@ -134,7 +136,7 @@ class GitHub(Service):
             self.repository.git("checkout", "-qB", "merge", "main")
             self.repository.git("merge", "-q", "--no-ff", "--no-edit", request)
         status = 0
-        for step in load("docs/ci/github.yml")["jobs"][name]["steps"]:
+        for step in recipe["jobs"][name]["steps"]:
             # The only condition of a step is that an earlier one has failed.
             if (status != 0) == ("if" in step):
                 status = self.step(step, values, "merge" if request else "main") or status
@@ -177,7 +179,7 @@ class GitLab(Service):
         recipe = load("docs/ci/gitlab.yml")
         job = recipe[name]
         self.check_out(request or "main", 0)
-        variables = self.source | {"CI_DEFAULT_BRANCH": "main", "CI_API_V4_URL": f"file://{self.api}", "CI_PROJECT_ID": "7"}
+        variables = recipe["variables"] | self.source | {"CI_DEFAULT_BRANCH": "main", "CI_API_V4_URL": f"file://{self.api}", "CI_PROJECT_ID": "7"}
         if variables["PLUMB_ARCHIVE"]:
             variables["PLUMB_ARCHIVE"] = f"file://{self.archive}"
         if request:

@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from recipes import GitHub, GitLab, Repository, Service, load  # type: ignore
+from recipes import GitHub, GitLab, Repository, Service, load, write  # type: ignore
 from stories import HOST
 
 from lab import ROOT, Lab  # type: ignore
@@ -25,7 +25,7 @@ class Team:
         lab.reset(HOST)
         origin = work / "origin"
         shutil.copytree(ROOT / "examples/server", origin)
-        (origin / "hosts.yml").write_text(json.dumps({"all": {"hosts": {HOST: {"ansible_host": lab.address(HOST), "ansible_user": "deploy"}}}}))
+        write(origin / "inventory/production/hosts.yml", json.dumps({"all": {"hosts": {HOST: {"ansible_host": lab.address(HOST), "ansible_user": "deploy"}}}}))
         self.repository = Repository(origin)
         self.services = [GitHub(work, self.repository, lab), GitLab(work, self.repository, lab)]
         # Both have written the same archive, at different times.

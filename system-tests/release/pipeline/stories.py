@@ -10,6 +10,8 @@ from lab import PLUMB, ROOT, Lab  # type: ignore
 
 HOST = "node1"
 VARS = "group_vars/all/main.yml"
+# The comment hides the inventory that the job "manual" appends.
+VERSION = "version #"
 # The service starts before its settings are written. With the mode "risky", it dies once the file "night" exists.
 SITE = """- hosts: all
   become: true
@@ -41,8 +43,10 @@ def project(work: Path, lab: Lab) -> Repository:
     write(work / "banner/tasks/main.yml", '- {name: banner, copy: {dest: /etc/motd, content: "{{ banner }}", mode: "0644"}}\n')
     output("tar", "czf", "banner.tar.gz", "banner", cwd=work)
     for name, text in {
-        "site.yml": SITE, "plumb.yml": "project: shop\nansible: true\ninventory: hosts.ini\n",
-        "hosts.ini": f"shop1 ansible_host={lab.address(HOST)} ansible_user=deploy\n",
+        "site.yml": SITE, "plumb.yml": "project: shop\nansible: true\ninventory: inventory/staging\n",
+        # As in the guide for teams, the default is another stage. A job that used it would find no host that answers.
+        "inventory/staging/hosts": "trial1 ansible_host=127.0.0.1 ansible_port=1\n",
+        "inventory/production/hosts": f"shop1 ansible_host={lab.address(HOST)} ansible_user=deploy\n",
         "requirements.yml": f"- {{name: banner, src: 'file://{work}/banner.tar.gz'}}\n",
         VARS: "people: [ann]\n\nmode: calm\n\nworkers: 1\n\nnotice: old notice\n\nbanner: old banner\n",
         "group_vars/all/vault.yml": "vault_password: correct-horse\n", "tests/vars.yml": "vault_password: only-on-twins\n",
@@ -134,6 +138,6 @@ class Story:
         write(service.work / "home/.mavenrc", f"JAVA_HOME={os.environ['JAVA_HOME']}\n")
         revision = output("git", "rev-parse", "HEAD").strip()
         service.source = {"PLUMB_REPOSITORY": f"file://{ROOT}", "PLUMB_REVISION": revision, "PLUMB_ARCHIVE": "", "PLUMB_SHA256": ""}
-        self.expect("a revision is built", service.job("manual", command="version") == 0 and revision[:7] in service.log)
+        self.expect("a revision is built", service.job("manual", command=VERSION) == 0 and revision[:7] in service.log)
         service.source["PLUMB_REPOSITORY"] = "file:///missing"
-        self.expect("the next job takes it from the cache", service.job("manual", command="version") == 0)
+        self.expect("the next job takes it from the cache", service.job("manual", command=VERSION) == 0)
