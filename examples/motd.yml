@@ -4,9 +4,10 @@
   gather_facts: false
   vars:
     greeting: Welcome
+    admins: [ann, bob]
   tasks:
     - name: message of the day
-      copy:
+      template:
+        src: motd.ftl
         dest: ${env('HOME')}/motd
-        content: "${greeting} to ${inventory_hostname}\n"
         mode: "0644"

@@ -1,0 +1,4 @@
+${greeting} to ${inventory_hostname}
+<#list admins as admin>
+Ask ${admin} for help.
+</#list>
