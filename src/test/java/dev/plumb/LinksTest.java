@@ -3,15 +3,20 @@ package dev.plumb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the links between pages lead to files and headings that exist. */
 class LinksTest {
@@ -19,6 +24,9 @@ class LinksTest {
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```|`[^`\n]*`|^    .*$");
   private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)#?([^)]*)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+  private static final Pattern NAMED_PAGE = Pattern.compile("(?:docs|playbooks)/[\\w./-]+\\.md");
+  private static final Pattern INDEX_ROW =
+      Pattern.compile("(?m)^\\| \\[[^]]*]\\(([a-z-]+\\.md)\\)");
 
   @Test
   void leadToFilesAndHeadings() throws IOException {
@@ -37,6 +45,59 @@ class LinksTest {
     }
     assertThat(broken).isEmpty();
     assertThat(links).isPositive();
+  }
+
+  @Test
+  void existForEachPageThatPlumbOrItsFilesName() throws IOException {
+    Set<String> named = new TreeSet<>();
+    for (String root :
+        List.of("src/main", "playbooks", "templates", "inventory", "examples", "docs/ci")) {
+      try (Stream<Path> files = Files.walk(Path.of(root))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          NAMED_PAGE
+              .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+              .results()
+              .forEach(page -> named.add(page.group()));
+        }
+      }
+    }
+
+    assertThat(named)
+        .contains("docs/cluster.md", "docs/reference/lint.md", "playbooks/README.md")
+        .allSatisfy(page -> assertThat(Path.of(page)).isRegularFile());
+  }
+
+  /** Messages, unit files and copied projects of releases have these paths. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cluster",
+        "cluster-settings",
+        "commands",
+        "connection-variables",
+        "fleet",
+        "lint",
+        "templates",
+        "variables",
+        "watching"
+      })
+  void leadOnFromTheFormerPathOfAPage(String name) {
+    assertThat(Path.of("docs", name + ".md")).content().contains("/" + name + ".md)");
+  }
+
+  /** The site has only the pages that begin a row of an index. */
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/guide", "docs/reference"})
+  void leadFromTheIndexToEachPage(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      assertThat(
+              INDEX_ROW
+                  .matcher(Files.readString(directory.resolve("README.md")))
+                  .results()
+                  .map(row -> directory.resolve(row.group(1))))
+          .containsExactlyInAnyOrderElementsOf(
+              files.filter(file -> !file.endsWith("README.md")).toList());
+    }
   }
 
   private static List<Path> pages() throws IOException {

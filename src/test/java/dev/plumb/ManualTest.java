@@ -23,11 +23,15 @@ class ManualTest {
           "(?i)\\b(?:plumb (?:now|no longer|used to)|(?:is|are|has|have) now|for now|formerly"
               + "|in an earlier (?:run|series|version)|an earlier version|on commit [0-9a-f]{7,})\\b");
 
+  private static final Pattern STATE_DIRECTORY =
+      Pattern.compile("(?:StateFolder\\.find\\(\"|\\$state_home)/(\\w+)");
+
   @Test
   void sendsUsersToNoDesignRecordOrTest() throws IOException {
     List<Path> pages = pages("docs", "lab");
     pages.removeIf(page -> page.startsWith("docs/adr"));
-    pages.removeAll(paths("CONTRIBUTING.md", "docs/architecture.md", "docs/writing-modules.md"));
+    pages.removeAll(
+        paths("CONTRIBUTING.md", "docs/architecture.md", "docs/guide/writing-modules.md"));
 
     assertThat(matches(INTERNALS, pages)).isEmpty();
   }
@@ -35,15 +39,7 @@ class ManualTest {
   @Test
   void tellsHistoryOnlyInTheChangelogAndInUpgrading() throws IOException {
     List<Path> pages = pages("docs", "lab", "bench", "system-tests", "examples");
-    pages.removeAll(
-        paths(
-            "CHANGELOG.md",
-            "docs/upgrading.md",
-            "docs/upgrading-from-0.1.md",
-            "docs/upgrading-from-0.2.md",
-            "docs/upgrading-from-0.3.md",
-            "docs/upgrading-from-0.4.md",
-            "docs/upgrading-from-0.5.md"));
+    pages.removeAll(paths("CHANGELOG.md", "docs/guide/upgrading.md"));
 
     assertThat(matches(HISTORY, pages)).isEmpty();
   }
@@ -59,6 +55,22 @@ class ManualTest {
                   .map(file -> "(" + file.getFileName() + ")")
                   .toList());
     }
+  }
+
+  @Test
+  void namesEachDirectoryOfAHostsState() throws IOException {
+    List<String> directories = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
+      for (Path file : files.filter(it -> it.toString().matches(".*\\.(java|sh)")).toList()) {
+        STATE_DIRECTORY
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(found -> directories.add("`STATE/" + found.group(1) + "`"));
+      }
+    }
+
+    assertThat(directories).contains("`STATE/handlers`", "`STATE/downloads`");
+    assertThat(Files.readString(Path.of("docs/reference/storage.md"))).contains(directories);
   }
 
   private static List<String> matches(Pattern pattern, List<Path> pages) throws IOException {

@@ -53,6 +53,8 @@ class ConsoleExamplesTest {
         "docs/guide/secrets.md",
         "docs/guide/troubleshooting.md",
         "docs/guide/leftovers-and-undo.md",
+        "docs/guide/undeclared.md",
+        "docs/guide/adopt.md",
         "docs/guide/team.md"
       })
   void printWhatThePageShows(String name) throws IOException {
@@ -63,13 +65,15 @@ class ConsoleExamplesTest {
       Files.writeString(Path.of(name), actual);
     }
     assertThat(Files.readString(Path.of(name))).isEqualTo(actual);
-    assertThat(actual).contains("```console\n$ plumb ");
+    assertThat(actual).containsPattern("```console\n(\\$ .*\n)*\\$ plumb ");
   }
 
   @Test
   void readmeShowsTheExampleAsItIs() throws IOException {
     assertThat(Files.readString(Path.of("README.md")))
-        .contains("```yaml\n" + Files.readString(Path.of("examples/motd.yml")) + "```");
+        .contains(
+            "```yaml\n" + Files.readString(Path.of("examples/motd.yml")) + "```",
+            "```ftl\n" + Files.readString(Path.of("examples/motd.ftl")) + "```");
   }
 
   private String run(MatchResult block) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class KeepRuleTest extends TeamFixture {
 
-  private static final Path PAGE = Path.of("docs/reference/runs.md");
+  private static final Path PAGE = Path.of("docs/reference/prune-and-undo.md");
   private static final String BEGIN = "<!-- rules: generated from KeepRule -->\n";
 
   KeepRuleTest(@TempDir Path top) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The limits of docs/reference/limits.md: up to each one input works, past it the error has a location. */
+/**
+ * The limits of docs/reference/limits.md: up to each one input works, past it the error has a
+ * location.
+ */
 @Tag("slow")
 class LimitsTest {
 

@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** The guards and keywords that do not hold on a route: the table of {@code docs/reference/routes.md}. */
+/**
+ * The guards and keywords that do not hold on a route: the table of {@code
+ * docs/reference/routes.md}.
+ */
 public final class RouteExceptions {
 
   /** The rows that need a real host. {@code RoutesLabTest} runs them. */

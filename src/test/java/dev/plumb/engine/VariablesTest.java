@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which of two variables of the same name wins: the table of docs/guide/variables.md, row by row. */
+/**
+ * Which of two variables of the same name wins: the table of docs/guide/variables.md, row by row.
+ */
 class VariablesTest {
 
   @TempDir Path folder;

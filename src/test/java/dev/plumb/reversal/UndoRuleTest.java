@@ -47,6 +47,8 @@ class UndoRuleTest {
                             rule.situation(), rule.undoes() ? "is undone" : "keeps its changes"))
             .collect(Collectors.joining());
 
-    assertThat(Path.of("docs/guide/safe-apply.md")).content().contains("| --- | --- |\n" + rows + "\n");
+    assertThat(Path.of("docs/guide/safe-apply.md"))
+        .content()
+        .contains("| --- | --- |\n" + rows + "\n");
   }
 }

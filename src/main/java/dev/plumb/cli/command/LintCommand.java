@@ -101,7 +101,10 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     VaultDecryption.declare(spec);
     Flags.value(spec, "FORMAT", "text (default), json, or github.", "--format");
     Flags.values(
-        spec, "RULE", "Do not report findings of this rule (docs/reference/lint.md).", "--skip-rule");
+        spec,
+        "RULE",
+        "Do not report findings of this rule (docs/reference/lint.md).",
+        "--skip-rule");
     Flags.flag(spec, "Exit with status 5 on warnings too.", "--strict");
     Flags.values(spec, "RULE", "Exit with status 5 on warnings of this rule.", "--fail-on-rule");
     Flags.flag(spec, "List the tasks as well.", "--list-tasks");

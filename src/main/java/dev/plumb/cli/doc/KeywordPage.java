@@ -7,6 +7,8 @@ import java.util.List;
 /** Generates docs/reference/keywords.md from the keywords that the readers use. */
 final class KeywordPage {
 
+  private static final String ANY_LEVEL = "a play, an entry of roles, a block, an import or a task";
+
   private KeywordPage() {}
 
   static String of(List<Keyword> keywords) {
@@ -16,10 +18,12 @@ final class KeywordPage {
             # Keywords
 
             The names and meanings are Ansible's. `plumb doc KEYWORD` prints the same text.
+            *Any level* is %s.
 
             | keyword | where | | example |
             | --- | --- | --- | --- |
-            """);
+            """
+                .formatted(ANY_LEVEL));
     keywords.stream()
         .sorted(Comparator.comparing(Keyword::name))
         .forEach(
@@ -28,7 +32,7 @@ final class KeywordPage {
                     "| `%s` | %s | %s | %s |\n"
                         .formatted(
                             keyword.name(),
-                            keyword.contextNames(),
+                            keyword.contextNames().replace(ANY_LEVEL, "any level"),
                             cell(keyword.doc()),
                             keyword.example().isEmpty()
                                 ? ""

@@ -1,15 +1,19 @@
 package dev.plumb.cli.doc;
 
+import dev.plumb.cli.command.PlaybookCommand;
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.command.Verb;
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ReportOptions;
+import dev.plumb.cli.option.VaultDecryption;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.report.MarkdownReport;
 import dev.plumb.report.terminal.LogProgress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -113,10 +117,16 @@ public final class Reference {
           "Name by which hosts know the project (default: the address of its git remote).");
 
   private final CommandSpec plumb;
+
+  /** A group comes before those that it includes. */
   private final List<Section> sharedOptions =
       List.of(
+          options("Playbook options", PlaybookCommand::declareRun),
           options("Host options", HostOptions::declare),
-          options("Report options", ReportOptions::declare));
+          options("Report options", ReportOptions::declare),
+          options("Fleet options", HostOptions::declareFleet),
+          options("Project options", ProjectOptions::declare),
+          options("Vault options", VaultDecryption::declare));
 
   /**
    * @param plumb the root command, with all commands
@@ -134,7 +144,7 @@ public final class Reference {
   }
 
   List<Section> sections() {
-    List<Section> sections = new ArrayList<>(sharedOptions);
+    List<Section> sections = new ArrayList<>(sharedOptions.stream().map(this::own).toList());
     sections.add(
         new Section(
             "Exit status",
@@ -150,7 +160,11 @@ public final class Reference {
                 + " repeated, and true for one without a value.",
             ProjectSettings.names().stream().map(this::setting).toList()));
     sections.add(new Section("Environment", "", VARIABLES));
-    sections.add(new Section("Files", "Relative paths are in the working directory.", FILES));
+    sections.add(
+        new Section(
+            "Files",
+            "Relative paths are in the working directory. docs/reference/storage.md lists all that plumb stores.",
+            FILES));
     return sections;
   }
 
@@ -201,13 +215,7 @@ public final class Reference {
     }
     List<Item> options = new ArrayList<>(items(spec));
     String more = options.isEmpty() ? "" : " [OPTIONS]";
-    List<String> shared = new ArrayList<>();
-    for (Section group : sharedOptions) {
-      if (options.containsAll(group.items())) {
-        options.removeAll(group.items());
-        shared.add(group.title());
-      }
-    }
+    List<String> shared = takeGroups(options, sharedOptions);
     items.addAll(options);
     return new Page(
         spec.name(),
@@ -217,6 +225,34 @@ public final class Reference {
         String.join(" ", spec.usageMessage().description()),
         items,
         shared);
+  }
+
+  /** Returns a group without the options of the groups that it includes. */
+  private Section own(Section group) {
+    List<Item> options = new ArrayList<>(group.items());
+    List<String> included =
+        takeGroups(
+            options, sharedOptions.subList(sharedOptions.indexOf(group) + 1, sharedOptions.size()));
+    return new Section(
+        group.title(),
+        included.isEmpty()
+            ? ""
+            : "These include the "
+                + String.join(" and the ", included).toLowerCase(Locale.ROOT)
+                + ".",
+        options);
+  }
+
+  /** Removes the groups that the options have completely, and returns their titles. */
+  private static List<String> takeGroups(List<Item> options, List<Section> groups) {
+    List<String> titles = new ArrayList<>();
+    for (Section group : groups) {
+      if (options.containsAll(group.items())) {
+        options.removeAll(group.items());
+        titles.add(group.title());
+      }
+    }
+    return titles;
   }
 
   private static Section options(String title, Consumer<CommandSpec> declaration) {

@@ -13,11 +13,10 @@ public final class ReferencePage {
   public static String of(Reference reference) {
     StringBuilder page = new StringBuilder("# Commands, exit statuses and settings\n\n");
     page.append("<!-- Generated from the declarations of the commands. -->\n\n")
+        .append(links(reference.commands().stream().map(Reference.Page::name).toList(), ", "))
+        .append("\n\n")
         .append(links(reference.sections().stream().map(Reference.Section::title).toList(), ", "))
-        .append("\n\n| command | description |\n| --- | --- |\n");
-    for (Reference.Page command : reference.commands()) {
-      page.append("| %s | %s |\n".formatted(link(command.name()), escape(command.summary())));
-    }
+        .append('\n');
     for (Reference.Page command : reference.commands()) {
       page.append("\n## ").append(command.name()).append("\n\n");
       command.synopsis().forEach(line -> page.append("    ").append(line).append('\n'));

@@ -43,7 +43,9 @@ public record ProjectOptions(
     Flags.flag(spec, "Run Ansible's modules and plugins where plumb has none.", PLUGINS);
     Flags.values(spec, "DIR", "Search this directory for roles as well.", ROLES);
     Flags.flag(
-        spec, "Refuse expressions that FreeMarker misreads (docs/guide/templates.md).", STRICT_TEMPLATES);
+        spec,
+        "Refuse expressions that FreeMarker misreads (docs/guide/templates.md).",
+        STRICT_TEMPLATES);
     Flags.values(
         spec,
         "DIRS",

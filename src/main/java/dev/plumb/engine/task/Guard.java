@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 /** A protection that each call passes, in the order of these methods. Must be thread-safe. */
 public interface Guard {
 
-  /** Returns whether the guard is asked about a call. A gap needs a reason in docs/reference/routes.md. */
+  /**
+   * Returns whether the guard is asked about a call. A gap needs a reason in
+   * docs/reference/routes.md.
+   */
   boolean covers(Turn turn);
 
   /**

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The rules of {@code plumb lint}. Each can be switched off. {@code docs/reference/lint.md} describes them; a
- * test lints its examples.
+ * The rules of {@code plumb lint}. Each can be switched off. {@code docs/reference/lint.md}
+ * describes them; a test lints its examples.
  */
 public enum LintRule {
   CERTAIN_FAILURE(ProblemKind.CERTAIN_FAILURE.summary()),

@@ -92,6 +92,22 @@ class InitCommandTest {
           .isNotEmpty()
           .allMatch(Files::exists);
     }
+    assertThat(folder.resolve("a/cluster.md"))
+        .content()
+        .contains("](cluster-reference.md#ports)", "](notebook.md)", "](playbooks/README.md)");
+  }
+
+  @Test
+  void namesAManualThatTheProjectHas() {
+    for (String form : List.of("--linked", "--stack=swarm")) {
+      Path project = folder.resolve(form.substring(2));
+      assertThat(plumb("init", "--cluster", project.toString(), form)).isZero();
+
+      assertThat(
+              project.resolve(output().replaceFirst("(?s).*\n(\\S+) there is the manual.*", "$1")))
+          .content()
+          .startsWith("# The cluster\n");
+    }
   }
 
   @Test

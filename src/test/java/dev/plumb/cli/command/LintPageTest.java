@@ -37,7 +37,13 @@ class LintPageTest {
     return EXAMPLE.matcher(section).results().map((MatchResult found) -> found.group(1)).toList();
   }
 
-  private List<String> findings(String playbook) throws IOException {
+  private List<String> findings(String example) throws IOException {
+    String playbook =
+        example.contains("hosts:")
+            ? example
+            : example
+                .replaceAll("(?m)^(?!#)", "  ")
+                .replaceFirst("(?m)^  ", "- hosts: all\n  tasks:\n  ");
     Files.writeString(folder.resolve("windows.ftl"), "port=80\r\n");
     Path file = Files.writeString(folder.resolve("site.yml"), playbook);
     ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -104,7 +104,7 @@ class ClusterSettingsPageTest {
       }
       if (line.startsWith("      # ---- ")) {
         page.append("\n## ").append(line.substring("      # ---- ".length()));
-        page.append("\n\n| setting | takes | default | |\n| --- | --- | --- | --- |\n");
+        page.append("\n\n| setting | type | default | |\n| --- | --- | --- | --- |\n");
       } else if (line.matches(" {6}\\w+:.*")) {
         String name = line.substring(6, line.indexOf(':'));
         rows(
@@ -119,9 +119,9 @@ class ClusterSettingsPageTest {
 
   private static void rows(String name, Setting setting, String otherwise, StringBuilder page) {
     assertThat(setting.description()).as(name).endsWith(".");
+    String type = setting.takes().replace("true or false", "boolean").replaceAll("\\ban? ", "");
     page.append(
-        "| `%s` | %s | %s | %s |\n"
-            .formatted(name, setting.takes(), otherwise, setting.description()));
+        "| `%s` | %s | %s | %s |\n".formatted(name, type, otherwise, setting.description()));
     String prefix = name + (setting.types().contains("list") ? "[]." : ".");
     setting
         .keys()

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How often plumb waits for a distant host. docs/reference/performance.md lists the round trips. */
+/**
+ * How often plumb waits for a distant host. docs/reference/performance.md lists the round trips.
+ */
 @Tag("process")
 class RoundTripsTest {
 
