@@ -25,6 +25,7 @@ class Team:
         lab.reset(HOST)
         origin = work / "origin"
         shutil.copytree(ROOT / "examples/server", origin)
+        (origin / "hosts.yml").unlink()
         write(origin / "inventory/production/hosts.yml", json.dumps({"all": {"hosts": {HOST: {"ansible_host": lab.address(HOST), "ansible_user": "deploy"}}}}))
         self.repository = Repository(origin)
         self.services = [GitHub(work, self.repository, lab), GitLab(work, self.repository, lab)]
