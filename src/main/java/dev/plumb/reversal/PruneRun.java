@@ -285,7 +285,8 @@ final class PruneRun {
       withdrawMarkers(planned, removed);
       restorations.runHandlers(
           removed.stream().filter(each -> !unverified.contains(each.host().name())).toList(),
-          check.plays());
+          check.plays(),
+          true);
     }
     if (!unverified.isEmpty()) {
       warn(

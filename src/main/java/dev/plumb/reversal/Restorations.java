@@ -35,6 +35,7 @@ import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +107,7 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
     findHandlers(all, plays, shared.tasks().events()::warn);
     announce(all);
     runCalls(name, all);
-    runHandlers(all, plays);
+    runHandlers(all, plays, false);
   }
 
   /** Finds today's handlers for the recorded markers. They may be in another role. */
@@ -328,7 +329,10 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
     return instance;
   }
 
-  void runHandlers(List<Work> all, List<PlayRun> plays) {
+  /**
+   * @param stopsAtFailure whether a failure in a batch of a block leaves the later ones pending
+   */
+  void runHandlers(List<Work> all, List<PlayRun> plays, boolean stopsAtFailure) {
     Map<HostName, Work> byHost = new HashMap<>();
     for (Work work : all) {
       byHost.put(work.host().name(), work);
@@ -339,15 +343,33 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
                   .collect(Collectors.toSet()));
     }
     for (PlayRun play : plays) {
-      for (List<HostRun> batch : play.batchesOfBlock()) {
-        runHandlers(
-            play,
-            batch.stream()
+      Iterator<List<HostRun>> batches = play.batchesOfBlock().iterator();
+      while (batches.hasNext()) {
+        List<Work> batch =
+            batches.next().stream()
                 .flatMap(host -> Stream.ofNullable(byHost.get(host.name())))
                 .filter(work -> !work.host().isFailed())
-                .toList());
+                .toList();
+        runHandlers(play, batch);
+        List<HostRun> failed = batch.stream().map(Work::host).filter(HostRun::isFailed).toList();
+        if (stopsAtFailure && batches.hasNext() && !failed.isEmpty()) {
+          warnOfStop(failed);
+          return;
+        }
       }
     }
+  }
+
+  private void warnOfStop(List<HostRun> failed) {
+    shared
+        .tasks()
+        .events()
+        .warn(
+            Diagnostic.warning(
+                "Earlier batch failed",
+                Place.NONE,
+                "The handlers of the later batches stay pending, because %s failed. Remove the cause, and apply the playbook."
+                    .formatted(HostName.join(EngineRun.names(failed)))));
   }
 
   private void runHandlers(PlayRun play, List<Work> all) {

@@ -107,7 +107,7 @@ record UndoBatches(Restorations restorations, String task, List<PlayRun> plays) 
     // Other services need their handlers although a command has failed.
     List<Runnable> failures =
         restored.stream().filter(HostRun::isFailed).map(HostRun::suspendFailure).toList();
-    restorations.runHandlers(batch, plays);
+    restorations.runHandlers(batch, plays, false);
     failures.forEach(Runnable::run);
     runCalls(batch, Phase.REMOVE);
   }

@@ -220,6 +220,29 @@ class RollingBlocksTest extends TeamFixture {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "tasks: [CONFIGURE], handlers: [{name: deploy, serial: 1, command: ~svc restart HOST}]",
+        "tasks: [CONFIGURE, {serial: 1, block: [{meta: flush_handlers}]}], handlers: [{name: deploy, command: ~svc restart HOST}]"
+      })
+  void stopsTheHandlersOfAPruneAfterAFailedBatch(String play) throws IOException {
+    site(play.replace("CONFIGURE", CONFIGURE));
+    commit();
+    plumb(0, "apply site.yml");
+    site(play.replace("CONFIGURE", "{ping: }"));
+    commit();
+    calls();
+    sh("touch ~restart-a.fails");
+
+    assertThat(plumb(3, "prune site.yml -y")).contains("Earlier batch failed");
+    assertThat(calls()).isEqualTo("restart-a");
+
+    sh("rm ~restart-a.fails");
+    plumb(0, "apply site.yml");
+    assertThat(calls()).isEqualTo("restart-a restart-b restart-c");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
