@@ -40,18 +40,29 @@ public final class Draining {
       if (!isDelegated(task)) {
         return false;
       }
-      String args = task.args().toString();
       String name = task.name().toString();
-      return task.module().matches("(.*\\.)?haproxy")
-          ? has(args, "state\\W+(" + state + ")")
-          : has(args, command) || (has(name, BALANCER) && has(name, "\\b(" + verb + ")\\b"));
+      return isOrderedBy(task)
+          || (!isModule(task) && has(name, BALANCER) && has(name, "\\b(" + verb + ")\\b"));
+    }
+
+    boolean isOrderedBy(Task task) {
+      return has(task.args().toString(), isModule(task) ? "state\\W+(" + state + ")" : command);
     }
   }
 
   private final Set<HostRun> out = new HashSet<>();
 
+  /** Whether the last order that a balancer has given itself took servers out. */
+  private boolean isClosed;
+
   /** Notes that some hosts have had a task. */
   void after(TaskInstance instance, List<HostRun> hosts) {
+    Task task = instance.task();
+    if (!isDelegated(task)
+        && (task.has(ModuleTrait.TAKES_COMMAND_LINE) || isModule(task))
+        && hosts.stream().anyMatch(host -> host.latest() != Status.SKIPPED)) {
+      isClosed = Step.LEAVE.isOrderedBy(task) || (isClosed && !Step.RETURN.isOrderedBy(task));
+    }
     if (Step.RETURN.is(instance.task())) {
       hosts.forEach(out::remove);
     } else if (Step.LEAVE.is(instance.task())) {
@@ -63,6 +74,11 @@ public final class Draining {
               host -> host.latest() == Status.CHANGED || (isCommand && host.latest() == Status.OK))
           .forEach(out::add);
     }
+  }
+
+  /** Returns whether the play has left servers out of a balancer. */
+  public boolean hasClosed() {
+    return isClosed || out.stream().anyMatch(host -> !host.isFailed());
   }
 
   /** Returns those of some hosts that are out, and forgets them. */
@@ -95,6 +111,10 @@ public final class Draining {
                     || task.has(ModuleTrait.ASKS_USER)
                     || task.has(ModuleTrait.CONTROLS_PLAY)
                     || task.has(ModuleTrait.PRINTS_MESSAGE));
+  }
+
+  private static boolean isModule(Task task) {
+    return task.module().equals("haproxy") || task.module().endsWith(".haproxy");
   }
 
   private static boolean isDelegated(Task task) {

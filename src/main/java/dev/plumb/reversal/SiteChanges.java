@@ -66,6 +66,7 @@ final class SiteChanges {
 
   private boolean isTakenDown() {
     return anyHost(WebAnswers::hasMaintenanceSince)
+        || run.plays().stream().anyMatch(play -> play.draining().hasClosed())
         || machines(EngineRun.names(List.copyOf(run.shared().hosts().all()))).stream()
             .anyMatch(each -> !each.namesOfStopped().isEmpty());
   }

@@ -110,6 +110,67 @@ class BadReleaseLabTest {
         .contains("with 403. Before the run, the answer was 200.");
   }
 
+  @Test
+  @NewHosts(value = "node0", packages = "nginx-light")
+  void sparesASiteThatIsClosedOnPurposeOrBehindAProxy() throws IOException {
+    output(
+        "node0",
+        """
+        set -e; mkdir /srv/1 /srv/2; echo shop | tee /srv/1/index.html >/srv/2/index.html; ln -s 1 /srv/current
+        echo 'server { listen 81; server_name shop.test; root /srv/current; if (-f /srv/closed) { return 403; } }' >/etc/nginx/conf.d/files.conf
+        systemctl restart nginx; echo '192.0.2.1 shop.test' >>/etc/hosts
+        """);
+    String redirect =
+        """
+        - copy: {dest: /etc/nginx/conf.d/files.conf, content: 'server { listen 81; server_name shop.test; return %s; }'}
+          notify: reload
+        """;
+
+    assertThat(
+            apply(
+                0,
+                "node0",
+                "- file: {path: /srv/current, src: '2', state: link}\n- copy: {dest: /srv/closed, content: ''}"))
+        .contains("with 403. Before the run, the answer was 200.");
+    output("node0", "rm /srv/closed");
+    assertThat(apply(0, "node0", "- file: {path: /srv/current/index.html, state: absent}"))
+        .contains("with 403. Before the run, the answer was 200.");
+    assertThat(apply(0, "node0", redirect.formatted("301 /")).replaceAll("\\s+", " "))
+        .contains("a loop unless a proxy is in front");
+
+    apply(0, "node0", redirect.formatted("200"));
+    output(
+        "node0",
+        "sed 's/192.0.2.1/%s/' /etc/hosts >/run/hosts; cat /run/hosts >/etc/hosts"
+            .formatted(LabHosts.address("node0")));
+    assertThat(apply(3, "node0", redirect.formatted("301 /"))).contains("works again");
+  }
+
+  @Test
+  @NewHosts(
+      value = "node0",
+      packages = {"nginx-light", "libnginx-mod-stream", "haproxy"})
+  void sparesABalancerThatIsClosedAtItsSocket() throws IOException {
+    output(
+        "node0",
+        """
+        set -e; systemctl start nginx
+        printf '%s\\n' global 'stats socket ipv4@127.0.0.1:84 level admin' 'listen shop' 'mode http' 'bind :83' 'server a 127.0.0.1:80' >/etc/haproxy/haproxy.cfg
+        systemctl restart haproxy
+        """);
+    String tasks =
+        """
+        - lineinfile: {path: /etc/haproxy/%s, line: timeout client 9s, create: true}
+        - service: {name: haproxy, state: restarted}
+        - shell: {cmd: 'exec 3<>/dev/tcp/127.0.0.1/84; echo disable server shop/a >&3; cat <&3', executable: /bin/bash}
+        """;
+
+    for (String file : List.of("errors/closed.http", "haproxy.cfg")) {
+      output("node0", "systemctl restart haproxy");
+      assertThat(apply(0, "node0", tasks.formatted(file))).contains("Site may not work");
+    }
+  }
+
   private String balancer(int status, String lines) throws IOException {
     return apply(
         status,

@@ -31,6 +31,7 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
   public enum Cause {
     UNKNOWN(""),
     LOOP(", a redirect to the same address"),
+    POSSIBLE_LOOP(", a redirect to the same address, which is a loop unless a proxy is in front"),
     NO_PAGE(""),
     NO_SERVER(", because no server is available");
 
@@ -186,8 +187,11 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
           .filter(_ -> now.isBroken() || now.answer.equals(UNASKED));
     }
     String then = former.get().answer;
+    boolean isDoubtful =
+        (now.answer.startsWith("4") && !then.startsWith("4"))
+            || (now.cause == Cause.POSSIBLE_LOOP && former.get().cause != now.cause);
     return Optional.of("%s. Before the run, the answer was %s.".formatted(now.describe(), then))
-        .filter(_ -> !now.works() || (now.answer.startsWith("4") && !then.startsWith("4")));
+        .filter(_ -> !now.works() || isDoubtful);
   }
 
   private Optional<Site> find(Site other) {

@@ -1,6 +1,6 @@
 # title: ask the web servers
 # Prints "PORT NAME PROGRAM ANSWER" for each site. The answer is a status, "timeout", "closed" or "unasked".
-# A status can end with its cause: ":loop", ":no_page" or ":no_server".
+# A status can end with its cause: ":loop", ":possible_loop", ":no_page" or ":no_server".
 # Arguments: the ports to leave out.
 export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
 set -f
@@ -25,6 +25,14 @@ ask() {
   fi
   case $?:$answer in *:HTTP/*' '[1-5][0-9][0-9]) answer=${answer##* } ;; 28:* | 124:*) answer=timeout ;; *) answer=closed ;; esac
 } 2>/dev/null
+# Whether visitors reach the site without a proxy, which could keep them from a redirect. Only the resolver is asked.
+is_direct() {
+  [ "$name" != - ] || return 0
+  for own in $(timeout 5 getent ahostsv4 "$name" | awk '!/^127\./ { print $1 }'); do
+    ! grep -B 1 'host LOCAL' /proc/net/fib_trie | grep -qwF -e "$own" || return 0
+  done
+  return 1
+}
 # Asks once more for a status that the server itself may have caused.
 explain() {
   case $program:$answer in nginx:40[34] | haproxy:503 | *:30[12378]) has curl ;; *) false ;; esac || return
@@ -34,7 +42,7 @@ explain() {
   case $scheme:$port in http:80 | https:443) short=$scheme://$host/ ;; *) short=$url ;; esac
   case $answer:$page in
     30?:*[Ss]et-[Cc]ookie:*) ;;
-    30?:*" $url" | 30?:*" $short") answer=$answer:loop ;;
+    30?:*" $url" | 30?:*" $short") if is_direct; then answer=$answer:loop; else answer=$answer:possible_loop; fi ;;
     40?:*'<hr><center>nginx'*) answer=$answer:no_page ;;
     503:*'No server is available'*) answer=$answer:no_server ;;
   esac

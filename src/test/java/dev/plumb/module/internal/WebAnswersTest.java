@@ -30,6 +30,8 @@ class WebAnswersTest {
           nginx 200 | 80 - nginx 403 | remark
           nginx 200 | 81 - nginx 200 | remark
           nginx 200 | 80 - nginx 301:loop | broken
+          nginx 200 | 80 - nginx 301:possible_loop | remark
+          nginx 301:possible_loop | 80 - nginx 301:possible_loop | fine
           nginx 200 | 80 - nginx 403:no_page | remark
           haproxy 200 | 80 - haproxy 503:no_server | remark
           nginx unasked | 80 - nginx unasked | remark
