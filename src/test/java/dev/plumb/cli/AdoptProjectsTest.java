@@ -112,13 +112,10 @@ class AdoptProjectsTest extends TeamFixture {
   }
 
   @Test
-  void namesAnIncludedFileBehindTheCheckMode() {
+  void adoptsAnIncludedFileBehindTheCheckMode() {
     at.write("more.yml", onHost("- " + TEMPLATE + "\n"));
-    apply("{include_tasks: more.yml, when: '!ansible_check_mode'}");
-    sh("echo more >>~conf");
 
-    assertThat(plumb(0, ADOPT))
-        .contains("cannot compare \"conf\" at more.yml:1", "1 task was not compared");
+    adoptsALine("a\n", play("one", "{include_tasks: more.yml, when: '!ansible_check_mode'}"), "");
   }
 
   @Test

@@ -140,6 +140,12 @@ public final class HostScope implements Scope {
     return this;
   }
 
+  /** Makes this the scope of an include's condition, which sees the check mode as calls do. */
+  public HostScope ofInclude() {
+    checkMode = Optional.of(run::checkModeOfCall);
+    return this;
+  }
+
   /** Gives it the present time, also in the apply of a plan. */
   public HostScope atPresent() {
     varying = VaryingValues.FRESH;

@@ -8,7 +8,6 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Task;
-import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,9 +45,7 @@ final class UncomparedTasks {
                   .map(run.shared().tasks().applied()::origin)
                   .anyMatch(origin -> origin == Origin.DRIFT || origin == Origin.BOTH);
           // changed_when: false makes a task with unknown arguments count as skipped.
-          case SKIPPED ->
-              (result.hasCause(ResultCause.Kind.NOT_RUN) && placesFiles(result))
-                  || isIncludedOnlyInApply(run, instance, result.host());
+          case SKIPPED -> result.hasCause(ResultCause.Kind.NOT_RUN) && placesFiles(result);
           case FAILED -> true;
           case CHANGED, REFUSED, UNREACHABLE, LOCKED -> false;
         };
@@ -59,14 +56,6 @@ final class UncomparedTasks {
 
   static boolean placesFiles(TaskResult result) {
     return result.module().matches("(.*\\.)?(copy|template)");
-  }
-
-  /** The condition of an include sees the check mode in each check. */
-  private static boolean isIncludedOnlyInApply(
-      EngineRun run, TaskInstance instance, HostName host) {
-    return instance.task().inherited().when().stream()
-        .filter(each -> run.vars().host(host).decision(each).equals(Optional.of(false)))
-        .anyMatch(each -> each.expression().toString().contains("ansible_check_mode"));
   }
 
   private static boolean isBlocked(TaskResult result) {

@@ -181,6 +181,44 @@ class PlanConsequencesTest {
     assertThat(project.file("out")).exists();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"more.yml", "\"{{ 'more' if first is defined else 'none' }}.yml\""})
+  void plansAnIncludeBehindTheCheckModeAsUnknown(String file) throws IOException {
+    project.write("more.yml", "- copy: {dest: '%s', content: x}".formatted(project.file("out")));
+    String tasks =
+        "- {ping: , register: first}\n- {include_tasks: %s, when: not ansible_check_mode}";
+
+    assertThat(project.plan(tasks.formatted(file))).as(project.output()).isEqualTo(2);
+    assertThat(project.applyAsPrinted()).as(project.output()).isZero();
+    assertThat(project.file("out")).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "copy: {dest: OUT, content: x}",
+        "{command: {cmd: touch OUT, creates: OUT}}",
+        "wait_for: {path: OUT, timeout: 1}",
+        "assert: {that: true}",
+        "{command: 'true', changed_when: false}",
+        "set_fact: {done: true}",
+        "meta: flush_handlers"
+      })
+  void appliesThePlanOfAnIncludeBehindTheCheckModeWithoutAnOption(String task) throws IOException {
+    project.write("out", "x");
+    project.write("more.yml", "- " + task.replace("OUT", project.file("out").toString()));
+
+    for (String file :
+        List.of("more.yml", "\"{{ 'more' if first is defined else 'none' }}.yml\"")) {
+      String tasks =
+          "- {ping: , register: first}\n- {include_tasks: %s, when: not ansible_check_mode}";
+      int status = project.plan(tasks.formatted(file));
+      // The probe of a command can run a program, so the plan leaves it unknown.
+      assertThat(status).isEqualTo(task.contains("creates") && file.equals("more.yml") ? 2 : 0);
+      assertThat(project.apply()).as(project.output()).isZero();
+    }
+  }
+
   @Test
   void runsNoQueryThatTheCheckModeGuards() throws IOException {
     project.plan(
