@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code get_url} without a checksum does with a file that is there. */
@@ -39,6 +40,30 @@ class EditedUrlTest extends DownloadFixture {
     server.requests.set(0);
     plumb(0, "check site.yml");
     assertThat(server.requests).hasValue(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          headers: {Accept: a}        | headers: {Accept: b}        | two
+          headers: {}                 | headers: {X-Version: b}     | two
+          decompress: true            | decompress: false           | two
+          headers: {Accept: a}        | headers: {Accept: a}        | one
+          headers: {Authorization: a} | headers: {Authorization: b} | one
+          headers: {}                 | headers: {PRIVATE-TOKEN: b} | one
+          headers: {X-Api-Key: a}     | headers: {X-Api-Key: b}     | one
+          headers: {Cookie: a}        | headers: {Cookie: b}        | one
+          """)
+  void asksAgainAfterAnEditThatCanSelectAnotherFile(String first, String second, String content) {
+    String task = "get_url: {url: 'URL/1', dest: ~tool, %s}";
+    apply(task.formatted(first));
+    sh("cp ~www/2 ~www/1");
+
+    apply(task.formatted(second));
+
+    assertThat(file("tool")).hasContent(content);
   }
 
   @ParameterizedTest

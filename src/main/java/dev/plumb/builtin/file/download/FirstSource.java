@@ -1,12 +1,18 @@
 package dev.plumb.builtin.file.download;
 
 import dev.plumb.host.files.Destination;
+import dev.plumb.host.net.HttpOptions;
 import dev.plumb.module.ArgContext;
 import dev.plumb.module.internal.RunContext;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Credentials;
 import dev.plumb.value.RemotePath;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The digest of the first URL that a run names for a file. The host notes that one, so that the
@@ -19,15 +25,29 @@ record FirstSource(String ofFile, String inDirectory) {
 
   static FirstSource derive(Map<String, Object> spec, ArgContext context) {
     DownloadUrl url = (DownloadUrl) Objects.requireNonNull(spec.get("url"));
+    String source = digest(url, spec);
     if (!(context instanceof RunContext run && spec.get("dest") instanceof Destination dest)) {
-      return new FirstSource(url.digest(), url.digest());
+      return new FirstSource(source, source);
     }
     String path = dest.path().value();
     // Without an extension, the server may give each URL another name.
     String name = url.fileName().contains(".") ? url.fileName() : url.digest();
     return new FirstSource(
-        run.firstValue(List.of(path), url.digest()),
-        run.firstValue(List.of(path, name), url.digest()));
+        run.firstValue(List.of(path), source), run.firstValue(List.of(path, name), source));
+  }
+
+  /** Headers and {@code decompress} can lead to another file, but a new credential does not. */
+  private static String digest(DownloadUrl url, Map<String, Object> spec) {
+    SortedMap<String, String> settings = new TreeMap<>();
+    ((Map<?, ?>) Objects.requireNonNull(spec.get("headers")))
+        .forEach(
+            (name, value) ->
+                settings.put(name.toString().toLowerCase(Locale.ROOT), value.toString()));
+    settings.keySet().removeIf(name -> name.equals("cookie") || Credentials.isName(name));
+    if (spec.get("http") instanceof HttpOptions http && !http.decompresses()) {
+      settings.put("", "compressed");
+    }
+    return settings.isEmpty() ? url.digest() : Bytes.utf8(url.digest() + settings).sha256().hex();
   }
 
   /** Returns the variables of download-notes.sh. */

@@ -104,8 +104,8 @@ record GetUrlSpec(
                 "Without a checksum: whether each run asks the server for a file that is newer than the host's, and downloads it (default: only in Ansible content).",
             example = "true")
         Optional<Boolean> ifNewer,
-    @Canonical.Added @Canonical.Omitted FirstSource firstSource,
     @Canonical.Added HttpOptions http,
+    @Canonical.Added @Canonical.Omitted FirstSource firstSource,
     WriteOptions write,
     FileLabels labels,
     @Canonical.Added Language language)

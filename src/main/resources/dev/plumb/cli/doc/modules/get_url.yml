@@ -1,6 +1,6 @@
 notes:
   - >-
-    If you raise the version in `url` and keep `dest`, the next run downloads the new file. Without a checksum, the host notes a digest of the URL in `/var/lib/plumb/downloads` (`~/.local/state/plumb/downloads` for users other than root), and asks the server only when the URL differs. It is a change only if the content differs too, so a signed URL or a mirror raises no alarm, and later edits of the file stay. If nothing can be downloaded, the file stays, with a warning.
+    If you raise the version in `url` and keep `dest`, the next run downloads the new file. Without a checksum, the host notes a digest of the URL in `/var/lib/plumb/downloads` (`~/.local/state/plumb/downloads` for users other than root), and asks the server only when the URL differs, or `decompress`, or a header that is no credential. It is a change only if the content differs too, so a signed URL or a mirror raises no alarm, and later edits of the file stay. If nothing can be downloaded, the file stays, with a warning.
   - >-
     If a loop, or several tasks, try sources for one file, the first that answers provides it. Only an edit of the first URL then counts as an edit.
   - >-
