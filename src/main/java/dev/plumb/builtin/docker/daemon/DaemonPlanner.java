@@ -252,6 +252,8 @@ final class DaemonPlanner {
    */
   private boolean isReloadable(DaemonProcess.Running running) {
     return running.hasReadCurrentFile()
+        && !(changedKeys.contains("features")
+            && StorageChange.switchesStore(desired, found, running.storage()))
         && !(found.file() instanceof ConfigFile.Malformed)
         && changes.stream()
             .map(Change::property)

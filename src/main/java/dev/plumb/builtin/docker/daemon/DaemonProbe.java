@@ -157,7 +157,9 @@ final class DaemonProbe {
         info.text("Driver"),
         info.number("Images") + info.number("Containers") > 0
             || properties.containsKey("Volumes")
-            || !directory.equals(StorageChange.DEFAULT_ROOT));
+            || !directory.equals(StorageChange.DEFAULT_ROOT),
+        Optional.of(
+            info.json().get("DriverStatus").toString().contains("io.containerd.snapshotter")));
   }
 
   /** Returns the settings that dockerd reports; without a store, it reports none. */

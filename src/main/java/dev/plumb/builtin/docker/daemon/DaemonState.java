@@ -63,9 +63,15 @@ sealed interface DaemonState {
    *
    * @param isDefault whether the default directory leads there, also as a link
    * @param isUsed whether it has an image, a container or a volume
+   * @param hasContainerdStore empty if that is not known
    */
-  record Storage(String directory, boolean isDefault, String driver, boolean isUsed) {
-    static final Storage UNUSED = new Storage("", false, "", false);
+  record Storage(
+      String directory,
+      boolean isDefault,
+      String driver,
+      boolean isUsed,
+      Optional<Boolean> hasContainerdStore) {
+    static final Storage UNUSED = new Storage("", false, "", false, Optional.empty());
 
     boolean isAt(String root) {
       return directory.equals(root) || (isDefault && root.equals(StorageChange.DEFAULT_ROOT));

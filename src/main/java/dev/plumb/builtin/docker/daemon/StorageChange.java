@@ -6,6 +6,7 @@ import dev.plumb.builtin.docker.daemon.DaemonState.Storage;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Value;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,30 @@ import java.util.Optional;
 record StorageChange(String setting, String directory, boolean keepsVolumes) {
 
   static final String DEFAULT_ROOT = "/var/lib/docker";
+
+  private static final String CONTAINERD_STORE = "containerd-snapshotter";
+
+  /** From this version on, the data that dockerd finds selects the default store. */
+  private static final int FIRST_WITH_CONTAINERD_DEFAULT = 29;
+
+  private static Optional<Boolean> hasContainerdStore(DesiredConfig config, Installed found) {
+    if (config.settings().get("features") instanceof Value.Entries features
+        && features.get(CONTAINERD_STORE).orElse(Value.nothing()) instanceof Value.Bool isOn) {
+      return Optional.of(isOn.truth());
+    }
+    // The flag --feature can select it too.
+    return DaemonConfigErrors.major(found.version()) < FIRST_WITH_CONTAINERD_DEFAULT
+            && config.unit().words().stream().noneMatch(word -> word.contains(CONTAINERD_STORE))
+        ? Optional.of(false)
+        : Optional.empty();
+  }
+
+  /** Returns whether dockerd would select its other store of images, which only a start does. */
+  static boolean switchesStore(DesiredConfig wanted, Installed found, Storage storage) {
+    return hasContainerdStore(wanted, found)
+        .flatMap(next -> storage.hasContainerdStore().map(now -> !now.equals(next)))
+        .orElse(false);
+  }
 
   private static String root(DesiredConfig config) {
     String root = config.get("data-root").or(() -> config.get("graph")).orElse("");
@@ -34,7 +59,13 @@ record StorageChange(String setting, String directory, boolean keepsVolumes) {
       return between(
           files,
           wanted,
-          new Storage(root(files), false, files.get("storage-driver").orElse(""), true));
+          found,
+          new Storage(
+              root(files),
+              false,
+              files.get("storage-driver").orElse(""),
+              true,
+              hasContainerdStore(files, found)));
     }
     Storage storage = running.storage();
     boolean isCurrent =
@@ -47,7 +78,7 @@ record StorageChange(String setting, String directory, boolean keepsVolumes) {
     if (!isCurrent && !storage.isAt(root(wanted)) && remapping(wanted).isEmpty()) {
       return Optional.of(new StorageChange("data-root", storage.directory(), false));
     }
-    return between(files, wanted, storage);
+    return between(files, wanted, found, storage);
   }
 
   private static String remapping(DesiredConfig config) {
@@ -55,12 +86,16 @@ record StorageChange(String setting, String directory, boolean keepsVolumes) {
   }
 
   private static Optional<StorageChange> between(
-      DesiredConfig files, DesiredConfig wanted, Storage storage) {
+      DesiredConfig files, DesiredConfig wanted, Installed found, Storage storage) {
     if (!root(files).equals(root(wanted)) && !storage.isAt(root(wanted))) {
       return Optional.of(new StorageChange("data-root", storage.directory(), false));
     }
     if (!remapping(files).equals(remapping(wanted))) {
       return Optional.of(new StorageChange("userns-remap", storage.directory(), false));
+    }
+    if (switchesStore(wanted, found, storage)) {
+      return Optional.of(
+          new StorageChange("value of " + CONTAINERD_STORE, storage.directory(), true));
     }
     String next = wanted.get("storage-driver").orElse("");
     return next.isEmpty() || storage.driver().isEmpty() || next.equals(storage.driver())

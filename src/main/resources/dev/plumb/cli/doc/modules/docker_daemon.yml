@@ -4,7 +4,7 @@ notes:
   - >-
     Below docker 23, settings that docker 20.10 does not have are refused. From 23 on, dockerd validates the file.
   - >-
-    dockerd is reloaded if one reload applies every change, as for registry mirrors and labels. A removed key, a change of `log-level` (or of `debug` while that is set), and a file that dockerd has not read since its last change need a restart. Without live-restore, a restart stops all containers; the change reports that.
+    dockerd is reloaded if one reload applies every change, as for registry mirrors and labels. A removed key, another image store (`features.containerd-snapshotter`), a change of `log-level` (or of `debug` while that is set), and a file that dockerd has not read since its last change need a restart. Without live-restore, a restart stops all containers; the change reports that.
   - >-
     If dockerd rejects a reload or fails with new files, plumb [restores the former ones](../reference/cluster-reference.md#a-setting-that-stops-a-daemon) and quotes dockerd's reason.
   - >-

@@ -108,7 +108,7 @@ final class DaemonFixture {
   }
 
   DaemonFixture info(String was, String is) {
-    info = Exec.Exited.of(0, INFO.replace(was, is), "");
+    info = Exec.Exited.of(0, ((Exec.Exited) info).out().replace(was, is), "");
     return this;
   }
 

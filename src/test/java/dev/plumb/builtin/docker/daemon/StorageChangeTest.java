@@ -33,7 +33,8 @@ class StorageChangeTest {
         "flags: {data-root: /srv/docker} | volumes, images and containers",
         "settings: {graph: /srv/docker} | volumes, images and containers",
         "settings: {userns-remap: default} | volumes, images and containers",
-        "settings: {storage-driver: vfs} | images and containers"
+        "settings: {storage-driver: vfs} | images and containers",
+        "settings: {features: {containerd-snapshotter: true}} | images and containers"
       })
   void namesWhatStaysBehind(String yaml, String lost) {
     assertThat(warnings(yaml, DaemonFixture.running()))
@@ -44,7 +45,13 @@ class StorageChangeTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"{data-root: /var/lib/docker/}", "{storage-driver: overlay2}", "{mtu: 1400}"})
+      strings = {
+        "{data-root: /var/lib/docker/}",
+        "{storage-driver: overlay2}",
+        "{mtu: 1400}",
+        "{features: {containerd-snapshotter: false}}",
+        "{features: {buildkit: true}}"
+      })
   void acceptsSettingsThatKeepTheData(String settings) {
     assertThat(warnings("settings: " + settings, DaemonFixture.running())).isEmpty();
   }
@@ -62,6 +69,29 @@ class StorageChangeTest {
         .asString()
         .contains("They stay in /srv/docker");
     assertThat(warnings(MOVED, DaemonFixture.stopped("inactive"))).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          29.1.0 | {}                                             | {features: {containerd-snapshotter: false}} | 1
+          29.1.0 | {}                                             | {features: {containerd-snapshotter: true}}  | 0
+          29.1.0 | {}                                             | {mtu: 1400}                                 | 0
+          29.1.0 | {"features": {"containerd-snapshotter": true}} | {}                                          | 0
+          26.1.5 | {"features": {"containerd-snapshotter": true}} | {}                                          | 1
+          """)
+  void comparesWithTheImageStoreThatRuns(String version, String file, String settings, int count) {
+    DaemonFixture host =
+        DaemonFixture.running()
+            .file(file)
+            .info("20.10.24+dfsg1", version)
+            .info(
+                "\"overlay2\"",
+                "\"overlayfs\",\"DriverStatus\":[[\"driver-type\",\"io.containerd.snapshotter.v1\"]]");
+
+    assertThat(warnings("settings: " + settings, host)).hasSize(count);
   }
 
   @Test
