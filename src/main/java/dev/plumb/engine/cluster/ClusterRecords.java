@@ -42,7 +42,8 @@ record ClusterRecords<S extends Record, T>(
               .applied()
               .compareCreations(
                   () -> call(member),
-                  Creation.all(member.call().module(), member.call().spec(), state),
+                  () -> Creation.all(member.call().module(), member.call().spec(), state),
+                  _ -> false,
                   context.events()::warn);
         } catch (UnreachableException _) {
           // The next request reports that.

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -44,12 +45,14 @@ final class CreationNotes {
    * Compares a call with the note of its thing.
    *
    * @param key returns the thing's name in the record
+   * @param mayVary whether an argument can have another value without an edit
    */
   synchronized void compare(
       DriftTracker.Call call,
       Creation thing,
       Supplier<String> key,
       CallHistory history,
+      Predicate<String> mayVary,
       Consumer<Diagnostic> warn) {
     Task task = call.call().instance().task();
     // On a new host, the first call makes the thing: the others are no edits of it.
@@ -89,6 +92,7 @@ final class CreationNotes {
         digests.put(argument.name(), made + now);
       }
     }
+    edited.removeIf(mayVary);
     if (!edited.isEmpty()) {
       warn.accept(warning(call, thing, edited));
     }

@@ -208,20 +208,25 @@ public final class DriftTracker {
    * the record with its first probes does not ask for it.
    */
   public void compareCreations(
-      Supplier<Call> probed, List<Creation> things, Consumer<Diagnostic> warn) {
-    if (things.isEmpty() || !(writes || findsLeftovers)) {
+      Supplier<Call> probed,
+      Supplier<List<Creation>> creations,
+      Predicate<String> mayVary,
+      Consumer<Diagnostic> warn) {
+    List<Creation> things = writes || findsLeftovers ? creations.get() : List.of();
+    if (things.isEmpty()) {
       return;
     }
     Call call = probed.get();
     RecordWriter writer = writer(call);
     for (Creation thing : things) {
-      creations
+      this.creations
           .computeIfAbsent(writer, CreationNotes::new)
           .compare(
               call,
               thing,
               () -> declarations.key(call.subject(), thing),
               new CallHistory(call, declarations, writer),
+              mayVary,
               warn);
     }
   }

@@ -106,7 +106,8 @@ public record TaskExpressions(RunVars run, Templates templates, Redaction redact
 
   /** Evaluates the conditions of the includes that begin with a task whose turn has come. */
   public void beginIncludes(TaskInstance instance, HostVars host) {
-    IncludeConditions.decide(instance, host, templates, scope(instance, host, Map.of()));
+    IncludeConditions.decide(
+        instance, host, templates, scope(instance, host, Map.of()).ofInclude());
   }
 
   /**
@@ -180,17 +181,28 @@ public record TaskExpressions(RunVars run, Templates templates, Redaction redact
    */
   public List<Value> stableValues(
       TaskInstance instance, HostVars host, Predicate<String> isResult) {
-    return stableValues(instance, host, Map.of(), isResult);
+    return stableValues(instance.task().args(), instance, host, Map.of(), isResult);
   }
 
-  /** Does the same for an item of a loop. */
-  public List<Value> stableValues(
-      TaskInstance instance, HostVars host, Map<String, Value> local, Predicate<String> isResult) {
+  /** Returns whether an argument can differ between runs without an edit, as a random one does. */
+  public boolean mayVary(
+      String argument, TaskInstance instance, HostVars host, Map<String, Value> loopVars) {
+    Value args = instance.task().args();
+    // Under an alias or in a template for all arguments, any value can be the one.
+    Value written = args instanceof Value.Entries named ? named.get(argument).orElse(args) : args;
+    return stableValues(written, instance, host, loopVars, host::isSet).stream()
+        .anyMatch(Value.Unknown.class::isInstance);
+  }
+
+  private List<Value> stableValues(
+      Value args,
+      TaskInstance instance,
+      HostVars host,
+      Map<String, Value> local,
+      Predicate<String> isResult) {
     List<Value> values = new ArrayList<>();
     for (Value written :
-        List.of(
-            instance.task().args(),
-            instance.task().loop().map(Loop::over).orElse(Value.nothing()))) {
+        List.of(args, instance.task().loop().map(Loop::over).orElse(Value.nothing()))) {
       written.forEachScalar(
           each -> {
             if (each instanceof Value.Text text && text.template()) {

@@ -83,8 +83,9 @@ record HostCall<S extends Record, T>(
       }
       applied.compareCreations(
           () -> new DriftTracker.Call(session(), call, Map.of(), Findings.NONE),
-          Creation.all(module, call.spec(), state),
-          warning -> Optional.of(warning).filter(_ -> !mayVary()).ifPresent(warnings::add));
+          () -> Creation.all(module, call.spec(), state),
+          this::mayVary,
+          warnings::add);
       for (Diagnostic warning : Warns.of(module, call.spec(), state)) {
         warnings.add(
             Diagnostic.warning(
@@ -96,17 +97,10 @@ record HostCall<S extends Record, T>(
     return reading;
   }
 
-  /**
-   * Returns whether the arguments can differ between runs without an edit, as a random one does.
-   */
-  private boolean mayVary() {
-    return task
-        .context()
+  private boolean mayVary(String argument) {
+    return task.context()
         .expressions()
-        .stableValues(
-            call.instance(), task.host().vars(), call.loopVars(), task.host().vars()::isSet)
-        .stream()
-        .anyMatch(Value.Unknown.class::isInstance);
+        .mayVary(argument, call.instance(), task.host().vars(), call.loopVars());
   }
 
   private Optional<Diagnostic> differenceFromAnsible(T state) {

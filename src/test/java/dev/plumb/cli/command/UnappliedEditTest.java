@@ -128,6 +128,23 @@ class UnappliedEditTest {
   }
 
   @Test
+  void warnsAlthoughAnotherArgumentComesFromALookup() throws IOException {
+    String task = "lineinfile: {path: '${pipe(\"echo @/f\")}', line: c, insertafter: %s}";
+    apply(task.formatted("^a"));
+
+    assertThat(apply(task.formatted("^b"))).contains(WARNING);
+  }
+
+  @Test
+  void acceptsAnItemThatDiffersInEachRun() throws IOException {
+    String task =
+        "{replace: {path: @/f, regexp: a=1, replace: 'x${item}'}, loop: ['${pipe(\"date +%N\")}']}";
+    apply(task);
+
+    assertThat(apply(task)).doesNotContain(WARNING);
+  }
+
+  @Test
   void acceptsAnOmittedArgument() throws IOException {
     apply(AFTER_A);
 
