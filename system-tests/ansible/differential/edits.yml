@@ -599,6 +599,7 @@ modules:
       - HERE/../NN-1.tar
       - HERE/../NN-2.tar
       - {source: load, import_path: null, prepare: 'for v in 1 2; do docker tag gen:$v genNN; docker save -o ../NN-$v.tar genNN; docker rmi genNN; done'}
+    at creation: [load_path]
     names: [name, tag, repository]
     steers: [source, force_absent, force_source, force_tag, api_version, docker_cli, tls, validate_certs, ca_path, client_cert, client_key, docker_host, cli_context]
     ignored: &docker_ignored [timeout, debug, use_ssh_client]
@@ -697,6 +698,7 @@ modules:
       container_default_behavior: [no_defaults, compatibility, {prepare: docker create --name genNN -t gen:1}]
       image_name_mismatch: [ignore, recreate, {prepare: docker tag gen:1 otherNN; docker create --name genNN otherNN}]
     names: [name]
+    at creation: [dns_servers, dns_search_domains, networks_cli_compatible]
     once: [comparisons]
     steers: [pull, healthy_wait_timeout, force_kill, kill_signal, keep_volumes, health_details, removal_wait_timeout, image_comparison, image_label_mismatch,
              api_version, docker_cli, tls, validate_certs, ca_path, client_cert, client_key, docker_host, cli_context]
@@ -831,7 +833,7 @@ modules:
       unit: [one, two]
       user: [daemon, bin]
       days: [300, 400]
-    at creation: [days]
+    at creation: [days, addresses]
     names: [directory, unit]
     steers: [member_hosts, data_dir, renew_days, allow_new_ca]
 

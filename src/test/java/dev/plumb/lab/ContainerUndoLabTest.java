@@ -98,6 +98,34 @@ class ContainerUndoLabTest {
         Stream.concat(Stream.of("apply", "site.yml"), Stream.of(more)).toArray(String[]::new));
   }
 
+  @Test
+  void checksTheHealthOfAnImageWithoutAShellAlsoAfterAnUndo() throws IOException {
+    output(HOST, "tar -C /bin -c busybox | docker import - bare; docker network create shop");
+    String task =
+        """
+        - docker_container: {name: shop, image: bare, state: healthy, command: [/busybox, sleep, 1d], stop_signal: SIGKILL, env: {MODE: '%s'},
+            volumes: [/anonymous], networks: [{name: shop, aliases: [www]}], healthcheck: {test: [CMD, /busybox, 'true'], interval: 1s}}
+        """;
+    apply(task.formatted("a \"b\"")).endedWith(0);
+    plumb("check", "site.yml").endedWith(0);
+    String before = state();
+    apply(task.formatted("c")).endedWith(0);
+
+    plumb("undo", "last").endedWith(0);
+
+    assertThat(state()).isEqualTo(before);
+    assertThat(output(HOST, "docker inspect -f '{{json .Config.Healthcheck}}' shop"))
+        .isEqualTo("{\"Test\":[\"CMD\",\"/busybox\",\"true\"],\"Interval\":1000000000}");
+  }
+
+  @Test
+  void keepsTheShellForAHealthCheckThatNamesABuiltIn() throws IOException {
+    apply(
+            "- docker_container: {name: shop, image: '%s:good', state: healthy, healthcheck: {test: [CMD, exit, '0'], interval: 1s}}"
+                .formatted(IMAGE))
+        .endedWith(0);
+  }
+
   /** Prints what must be the same after an undo. */
   private static String state() {
     return output(

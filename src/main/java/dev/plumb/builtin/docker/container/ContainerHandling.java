@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.container;
 
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.Map;
@@ -47,7 +48,8 @@ record ContainerHandling(
         Optional<String> defaultHostIp,
     @Arg(
             doc =
-                "Whether a container with \"networks\" is only in these; with false it is in the default network too. Default: true.",
+                "Whether a container with \"networks\" is only in these; with false it is in the default network too. Default: true."
+                    + Creation.DOC,
             example = "false")
         Optional<Boolean> networksCliCompatible,
     @Arg(

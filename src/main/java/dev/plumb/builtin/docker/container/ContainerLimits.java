@@ -31,7 +31,8 @@ record ContainerLimits(
         Map<String, String> sysctls,
     @Arg(doc = "Temporary file systems, as PATH[:OPTIONS].", example = "['/run:size=64m']")
         List<String> tmpfs,
-    @Arg(doc = "Name servers.", example = "[192.0.2.53]") List<String> dnsServers,
+    @Arg(doc = "Name servers." + ContainerCreations.ORDER_DOC, example = "[192.0.2.53]")
+        List<String> dnsServers,
     @Arg(doc = "Whether its root file system is read-only.", example = "true")
         Optional<Boolean> readOnly,
     @Arg(doc = "Whether an init process reaps its processes.", example = "true")

@@ -31,7 +31,9 @@ record ContainerOptions(
     @Arg(doc = "The signal that stops it.", example = "SIGINT") Optional<String> stopSignal,
     @Arg(doc = "Its domain name.", example = "example.com") Optional<String> domainname,
     @Arg(doc = "Options of its resolver.", example = "['ndots:2']") List<String> dnsOpts,
-    @Arg(doc = "Search domains of its resolver.", example = "[example.com]")
+    @Arg(
+            doc = "Search domains of its resolver." + ContainerCreations.ORDER_DOC,
+            example = "[example.com]")
         List<String> dnsSearchDomains,
     @Arg(doc = "Further groups of its user.", example = "[video]") List<String> groups,
     @Arg(doc = "Containers whose volumes it gets.", example = "[data]") List<String> volumesFrom,

@@ -152,8 +152,7 @@ final class ContainerPlanner {
           case PRESENT -> found.running();
         };
     List<Change> differences = differences(found);
-    boolean replace =
-        spec.recreate() || !differences.stream().allMatch(one -> changesInPlace(found, one));
+    boolean replace = replaces(found, differences);
     List<Change> changes = new ArrayList<>();
     if (replace) {
       // A new container has nothing of the old one but what the task declares.
@@ -207,6 +206,14 @@ final class ContainerPlanner {
     }
     Plan<ContainerState> plan = spec.state() == State.HEALTHY ? planHealth(found) : Plan.inSync();
     return plan instanceof Plan.InSync && runs ? planPull(plan) : plan;
+  }
+
+  boolean replaces(Present found) {
+    return replaces(found, differences(found));
+  }
+
+  private boolean replaces(Present found, List<Change> differences) {
+    return spec.recreate() || !differences.stream().allMatch(one -> changesInPlace(found, one));
   }
 
   /** The newest version is known only after a pull; the engine then plans again. */

@@ -1,11 +1,14 @@
 package dev.plumb.builtin.docker.container;
 
 import dev.plumb.change.Change;
+import dev.plumb.json.JsonWriter;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +56,9 @@ final class ContainerSteps {
       docker kill --signal "$1" -- "$2" 2>/dev/null
       docker stop -- "$2" || ! docker inspect --type container -- "$2" >/dev/null 2>&1
       """;
+
+  private static final ShellScript WITHOUT_SHELL =
+      ShellScript.of(ContainerSteps.class, "check-without-shell.sh");
 
   private final ContainerSpec spec;
 
@@ -195,10 +201,24 @@ final class ContainerSteps {
     List<Step> steps = new ArrayList<>();
     steps.add(new Step.Run(Command.shell(REMOVE_LEFT_OVER, temporaryName())));
     steps.add(new Step.Run(createCommand(name, image)));
+    spec.healthcheck()
+        .map(Healthcheck::test)
+        .filter(test -> test.indexOf("CMD") == 0)
+        .ifPresent(test -> steps.add(checkWithoutShell(name, test)));
     spec.networks().stream()
         .skip(networksAtCreation())
         .forEach(network -> steps.add(connect(network, name)));
     return steps;
+  }
+
+  private Step checkWithoutShell(String name, List<String> test) {
+    // Without a declared host name, docker has given it the ID of the first container.
+    String members =
+        "\"Hostname\":%s,\"Healthcheck\":{\"Test\":%s}"
+            .formatted(
+                JsonWriter.write(Value.text(spec.hostname().orElse(""))),
+                ContainerFields.words(test));
+    return new Step.Run(WITHOUT_SHELL.command(name, members));
   }
 
   private int networksAtCreation() {

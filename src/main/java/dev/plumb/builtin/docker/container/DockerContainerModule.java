@@ -14,6 +14,8 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ChangeWords;
+import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Restorer;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
 public final class DockerContainerModule
     implements TaskModule<ContainerSpec, ContainerState>,
         Reversible<ContainerSpec, ContainerState>,
+        Creation.Source<ContainerSpec, ContainerState>,
+        DiffersFromAnsible<ContainerSpec, ContainerState>,
         Restorer {
 
   @Override
@@ -129,6 +133,21 @@ public final class DockerContainerModule
     return hasEnded && (wasStarted || spec.options().autoRemove().orElse(false))
         ? Plan.inSync()
         : plan(spec, after);
+  }
+
+  @Override
+  public List<Creation> creations(ContainerSpec spec, ContainerState found) {
+    return ContainerCreations.of(spec, found);
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(ContainerSpec spec, ContainerState found) {
+    return DiffersFromAnsible.when(
+        spec.state() == ContainerSpec.State.PRESENT
+            && found instanceof ContainerState.Present present
+            && present.running()
+            && new ContainerPlanner(spec).replaces(present),
+        "Ansible leaves the new container stopped; plumb starts it, because the former one runs. Set \"state\" to started or stopped.");
   }
 
   @Override

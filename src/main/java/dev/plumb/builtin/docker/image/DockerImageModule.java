@@ -8,6 +8,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Observes;
@@ -28,7 +29,10 @@ import java.util.stream.Stream;
  * from there to the others.
  */
 public final class DockerImageModule
-    implements BlockedByHosts<ImageSpec, ImageState>, Observes<ImageSpec>, IndependentHosts {
+    implements BlockedByHosts<ImageSpec, ImageState>,
+        Observes<ImageSpec>,
+        IndependentHosts,
+        Creation.Source<ImageSpec, ImageState> {
 
   private static final String DIGEST =
       """
@@ -117,6 +121,19 @@ public final class DockerImageModule
           }
         });
     return new ImagePlanner(spec, found).difference().stream().toList();
+  }
+
+  @Override
+  public List<Creation> creations(ImageSpec spec, ImageState state) {
+    if (spec.loadPath().isEmpty() || !(state instanceof ImageState.Images found)) {
+      return List.of();
+    }
+    return List.of(
+        Creation.of(
+                "The image %s exists already".formatted(spec.image()),
+                found.at(spec.image()).isPresent(),
+                "Give the new image another tag, or apply the task once with \"state: absent\".")
+            .with("load_path", spec.loadPath(), Creation.Found.UNKNOWN));
   }
 
   private static Diagnostic hostsDiffer() {

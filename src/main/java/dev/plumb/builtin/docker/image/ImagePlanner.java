@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Plans one image on the hosts that answered. */
 final class ImagePlanner {
@@ -203,7 +204,7 @@ final class ImagePlanner {
       makeOn(origin, marks, bases);
     }
     for (HostName host : hosts.keySet()) {
-      if (!host.equals(origin) && !found(host).map(Image::id).equals(Optional.of(then.id()))) {
+      if (!host.equals(origin) && found(host).filter(then::isSameAs).isEmpty()) {
         transfer(host, origin);
       }
     }
@@ -211,14 +212,14 @@ final class ImagePlanner {
   }
 
   /**
-   * Returns the ids of the base images, each from the first host that has it. A missing base is no
-   * reason to build: a copied image does not need it.
+   * Returns the ids of the base images, each from the host that would build, or else from the first
+   * that has it. A missing base is no reason to build: a copied image does not need it.
    */
   private List<String> bases() {
     return spec.baseImages().stream()
         .map(
             base ->
-                hosts.values().stream()
+                Stream.concat(Stream.of(images(builder())), hosts.values().stream())
                     .flatMap(images -> images.at(base).stream())
                     .map(Image::id)
                     .findFirst()

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.Canonical;
@@ -50,7 +51,9 @@ record ImageSpec(
             example = "['CMD [\"/bin/bash\"]']")
         List<String> importChanges,
     @Arg(
-            doc = "For source: load. A file on the host, written by docker save, with this image.",
+            doc =
+                "For source: load. A file on the host, written by docker save, with this image."
+                    + Creation.DOC,
             example = "/srv/app.tar")
         Optional<RemotePath> loadPath,
     @Arg(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The images on a host. */
 sealed interface ImageState {
@@ -80,6 +81,10 @@ sealed interface ImageState {
       labels = Map.copyOf(labels);
     }
 
+    boolean isSameAs(Image other) {
+      return id.equals(other.id) || content.equals(other.content);
+    }
+
     String label(String name) {
       return labels.getOrDefault(name, "");
     }
@@ -112,6 +117,10 @@ sealed interface ImageState {
                 config.texts("Env"),
                 config.texts("Entrypoint"),
                 config.texts("Cmd"),
+                config.text("User"),
+                config.text("WorkingDir"),
+                new TreeSet<>(config.object("ExposedPorts").json().map().keySet()),
+                new TreeSet<>(config.object("Volumes").json().map().keySet()),
                 new TreeMap<>(config.map("Labels")))
             .toString();
   }

@@ -12,10 +12,10 @@ returns:
   status: "With `detach: false`: the exit status."
 differences:
   - "Replacing a container is refused if the task has no `image`: the new one would have only what the task declares."
-  - "With `state: present`, a container that replaces a running one is started; Ansible leaves it stopped."
+  - "With `state: present`, a container that replaces a running one is started; Ansible leaves it stopped. Ansible content gets a warning."
   - Containers get the label `dev.plumb.container.fields`.
   - "`pull: true` pulls the image only in an apply."
-  - A health check in the form `CMD` runs through the shell of the image.
+  - A health check in the form `CMD` runs through `/bin/sh` if the image has that.
 unsupported:
   pull_check_mode_behavior: A check pulls nothing, and shows a pull for an image that is missing.
   tls_hostname: The program docker verifies the name in `docker_host`.

@@ -2,7 +2,7 @@ notes:
   - >-
     The labels `dev.plumb.image.*` record the inputs of a build: digests of the context (without the files of `.dockerignore`), the Dockerfile, the build arguments and the options, and the IDs of the base images. Of file modes, only the executable bit counts; modification times do not. An image without these labels is built again.
   - >-
-    Built, imported and loaded images are created on the first host that has the inputs and copied to the others, so all hosts have the same ID. Pulls run on every host. Hosts pull or receive in groups of up to four, with a limit of two hours; with the keyword `timeout`, one after the other. A missing base image is no reason to rebuild. A directory is imported once, and its content is not compared.
+    Built, imported and loaded images are created on the first host that has the inputs and copied to the others, so all hosts have the same ID. Docker's containerd store gives an image another ID than the older store does, so layers and settings count as well. Pulls run on every host. Hosts pull or receive in groups of up to four, with a limit of two hours; with the keyword `timeout`, one after the other. A missing base image is no reason to rebuild. A directory is imported once, and its content is not compared.
   - >-
     A copy passes through the control machine and omits the layers of base images that both hosts have, if the archive has the layout of docker 24 or older. The source host then needs space for the image in `/var/tmp`. A copy is faster if both hosts have `zstd`.
   - >-

@@ -12,6 +12,7 @@ import dev.plumb.host.text.JsonView;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.io.IOException;
@@ -53,6 +54,27 @@ class DockerContainerModuleTest {
     ContainerFields asked = ContainerFields.requested(spec(more));
     return new Present(
         true, "", ID, "app:1", asked, new TreeSet<>(asked.values().keySet()), Optional.of(IMAGE));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          present | user: b    | true  | true
+          present | user: a    | true  | false
+          present | memory: 8m | true  | false
+          present | user: b    | false | false
+          started | user: b    | true  | false
+          """)
+  void namesAReplacementThatAnsibleLeavesStopped(
+      String state, String argument, boolean runs, boolean differs) {
+    Probe<Optional<String>> difference =
+        new DockerContainerModule()
+            .difference(
+                spec("state: " + state + "\n" + argument), running(made("user: a"), runs, ""));
+
+    assertThat(difference.read(List.of()).equals(Reading.of(Optional.empty()))).isEqualTo(!differs);
   }
 
   private static Present running(Present found, boolean running, String health) {

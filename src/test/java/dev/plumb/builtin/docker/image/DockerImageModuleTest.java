@@ -116,6 +116,14 @@ class DockerImageModuleTest {
     }
 
     @Test
+    void acceptsTheOtherIdThatAnotherStoreGivesTheSameImage() {
+      Image built = with(BUILD, NEW).at("app:1").orElseThrow();
+      Images other = amd64(Map.of("app:1", new Image(OTHER, built.labels(), built.content())));
+
+      on(with(BUILD, NEW), other).plan().isInSync();
+    }
+
+    @Test
     void copiesTheImageFromAHostThatHasIt() {
       on(base(), with(BUILD, NEW), NOTHING)
           .plan()

@@ -47,7 +47,12 @@ public final class EtcdCertificatesModule
                 "The certificates in %s exist already".formatted(spec.directory()),
                 found.ca().isPresent() && found.faults().isEmpty(),
                 "It applies to their renewal.")
-            .with("days", spec.days(), 730, Creation.Found.UNKNOWN));
+            .with("days", spec.days(), 730, Creation.Found.UNKNOWN)
+            .with(
+                "addresses",
+                spec.addresses().stream().sorted().toList(),
+                List.of(),
+                Creation.Found.UNKNOWN));
   }
 
   @Override
