@@ -45,6 +45,10 @@ final class LoopbackSshServer implements AutoCloseable {
     Thread.ofPlatform().daemon().start(this::acceptConnections);
   }
 
+  int port() {
+    return proxy.getLocalPort();
+  }
+
   Target target() {
     return target(Duration.ofSeconds(20));
   }
