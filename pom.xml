@@ -715,15 +715,45 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Prelease package: an archive, a Debian package and a container image that need no JDK. Maven runs on JDK 25. -->
+      <!-- mvn -Prelease package: the archives, the Debian package and the image, with notices, components and checksums. Maven runs on JDK 25. -->
       <id>release</id>
       <properties>
         <!-- Debian's and docker's name for the architecture of the JDK, whose runtime the release contains. -->
         <release.architecture>${os.arch}</release.architecture>
         <release.name>plumb-${project.version}</release.name>
       </properties>
+      <dependencies>
+        <!-- Only for the list of components: jmespath-core contains a copy of this version. -->
+        <dependency>
+          <groupId>org.antlr</groupId>
+          <artifactId>antlr4-runtime</artifactId>
+          <version>4.9.3</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <id>release-components</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <!-- picocli, which is compiled into the jar. -->
+                  <includeProvidedScope>true</includeProvidedScope>
+                  <outputName>${release.name}.cdx</outputName>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
@@ -767,7 +797,7 @@
                   <dataSet>
                     <data>
                       <type>archive</type>
-                      <src>${project.build.directory}/${release.name}-linux-${release.architecture}.tar.gz</src>
+                      <src>${project.build.directory}/release/installed.tar</src>
                       <mapper>
                         <type>perm</type>
                         <strip>1</strip>
@@ -816,6 +846,11 @@
                     </data>
                     <data>
                       <type>link</type>
+                      <linkName>/usr/share/doc/plumb/NOTICES.txt</linkName>
+                      <linkTarget>/usr/lib/plumb/NOTICES.txt</linkTarget>
+                    </data>
+                    <data>
+                      <type>link</type>
                       <linkName>/usr/share/man/man1/plumb.1.gz</linkName>
                       <linkTarget>/usr/lib/plumb/plumb.1.gz</linkTarget>
                     </data>
@@ -844,7 +879,7 @@
                 </goals>
                 <configuration>
                   <from>
-                    <image>scratch</image>
+                    <image>tar://${project.build.directory}/release/debian.tar</image>
                     <platforms>
                       <platform>
                         <architecture>${release.architecture}</architecture>
@@ -862,7 +897,7 @@
                     <tar>${project.build.directory}/${release.name}-image.tar</tar>
                   </outputPaths>
                   <container>
-                    <entrypoint>/bin/entrypoint</entrypoint>
+                    <entrypoint>/usr/bin/entrypoint</entrypoint>
                     <workingDirectory>/project</workingDirectory>
                     <environment>
                       <HOME>/root</HOME>
@@ -873,26 +908,11 @@
                   <extraDirectories>
                     <paths>
                       <path>
-                        <from>${project.build.directory}/release/root</from>
-                      </path>
-                      <path>
                         <from>${project.build.directory}/release/${release.name}</from>
                         <into>/usr/lib/plumb</into>
                       </path>
                     </paths>
                     <permissions>
-                      <permission>
-                        <file>{/tmp,/var/tmp}</file>
-                        <mode>777</mode>
-                      </permission>
-                      <permission>
-                        <file>/bin/*</file>
-                        <mode>755</mode>
-                      </permission>
-                      <permission>
-                        <file>/lib*/**</file>
-                        <mode>755</mode>
-                      </permission>
                       <permission>
                         <file>/usr/lib/plumb/plumb</file>
                         <mode>755</mode>
@@ -920,6 +940,41 @@
                       </configuration>
                     </pluginExtension>
                   </pluginExtensions>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>net.nicoulaj.maven.plugins</groupId>
+            <artifactId>checksum-maven-plugin</artifactId>
+            <version>1.11</version>
+            <executions>
+              <execution>
+                <id>release-checksums</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>files</goal>
+                </goals>
+                <configuration>
+                  <algorithms>
+                    <algorithm>SHA-256</algorithm>
+                  </algorithms>
+                  <individualFiles>false</individualFiles>
+                  <csvSummary>false</csvSummary>
+                  <shasumSummary>true</shasumSummary>
+                  <shasumSummaryFile>SHA256SUMS</shasumSummaryFile>
+                  <fileSets>
+                    <fileSet>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>${release.name}.tar.gz</include>
+                        <include>${release.name}-linux-${release.architecture}.tar.gz</include>
+                        <include>plumb_${project.version}_${release.architecture}.deb</include>
+                        <include>${release.name}-image.tar</include>
+                        <include>${release.name}.cdx.json</include>
+                      </includes>
+                    </fileSet>
+                  </fileSets>
                 </configuration>
               </execution>
             </executions>

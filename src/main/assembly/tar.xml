@@ -32,15 +32,14 @@
         <include>playbooks/**</include>
         <include>templates/**</include>
         <include>inventory/**</include>
-      </includes>
-    </fileSet>
-    <fileSet>
-      <directory>${project.basedir}</directory>
-      <outputDirectory/>
-      <includes>
         <include>lab/**</include>
       </includes>
-      <useDefaultExcludes>true</useDefaultExcludes>
+      <!-- What runs leave in a checkout. -->
+      <excludes>
+        <exclude>**/.plumb/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
+        <exclude>**/target/**</exclude>
+      </excludes>
     </fileSet>
   </fileSets>
   <files>

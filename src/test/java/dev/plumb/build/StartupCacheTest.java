@@ -95,6 +95,29 @@ class StartupCacheTest {
   }
 
   @Test
+  void trainsAnArchiveWithItsRuntimeAgainForAJarOfTheSameSize() throws Exception {
+    Files.move(home.resolve("jdk"), home.resolve("runtime"));
+    assertThat(trains("--version")).isTrue();
+    assertThat(trains("--version")).isFalse();
+
+    // The launcher sees the time of the last change in seconds.
+    Thread.sleep(1100);
+    installJar("other");
+    assertThat(trains("--version")).isTrue();
+  }
+
+  @Test
+  void usesTheCacheOfAPackageUntilItsJarHasAnotherSize() throws Exception {
+    Files.move(home.resolve("jdk"), home.resolve("runtime"));
+    Files.writeString(home.resolve("plumb.aot.for"), "runtime 5\n");
+    assertThat(trains("--version")).isFalse();
+
+    installJar("the second");
+    assertThat(trains("--version")).isTrue();
+    assertThat(home.resolve("plumb.aot.for")).hasContent("runtime 10");
+  }
+
+  @Test
   void trainsAgainOnlyForAnotherJarOrJdk() throws Exception {
     assertThat(trains("--version")).isTrue();
     assertThat(trains("--version")).isFalse();
