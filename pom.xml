@@ -48,7 +48,7 @@
     <errorprone.version>2.45.0</errorprone.version>
     <freemarker.version>2.3.35</freemarker.version>
     <googleJavaFormat.version>1.28.0</googleJavaFormat.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jline.version>3.30.17</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -60,9 +60,20 @@
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <sshd.version>2.20.1</sshd.version>
+    <sshd.version>2.21.0</sshd.version>
     <sshj.version>0.41.2</sshj.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- sshj's own version would not match slf4j-nop. -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <!-- In the order of the class path. A class that the start-up cache lacks is searched in each jar, and the signed ones of BouncyCastle are slow to open. -->

@@ -9,6 +9,8 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import net.schmizz.sshj.common.DisconnectReason;
+import net.schmizz.sshj.common.SSHException;
 
 /** Explains why a connection failed. */
 final class SshConnectErrors {
@@ -54,6 +56,13 @@ final class SshConnectErrors {
       }
     }
     return false;
+  }
+
+  /** Returns whether the host ended the connection because it did not expect a packet. */
+  static boolean isProtocolError(Throwable problem) {
+    return problem instanceof SSHException ended
+        && ended.getDisconnectReason() == DisconnectReason.PROTOCOL_ERROR
+        && !isTooManyFailures(problem);
   }
 
   /** Returns whether sshd ended the login after MaxAuthTries rejected keys or passwords. */

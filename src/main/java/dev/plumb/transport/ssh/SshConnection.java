@@ -276,7 +276,8 @@ final class SshConnection implements HostConnection {
           && proxy == null
           && !guard.hasFired()
           && check.refusal().isEmpty()
-          && SshConnectErrors.isClosedByHost(reason)) {
+          && (SshConnectErrors.isClosedByHost(reason)
+              || (early != null && SshConnectErrors.isProtocolError(reason)))) {
         refusesEarly |= early != null;
         RetryPauses.afterLogin(attempt);
         return null;
