@@ -49,7 +49,6 @@
     <freemarker.version>2.3.35</freemarker.version>
     <googleJavaFormat.version>1.28.0</googleJavaFormat.version>
     <jackson.version>2.23.1</jackson.version>
-    <jline.version>3.30.17</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jnats.version>2.26.4</jnats.version>
@@ -131,11 +130,6 @@
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
       <version>${diffutils.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal</artifactId>
-      <version>${jline.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

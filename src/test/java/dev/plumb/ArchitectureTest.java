@@ -961,9 +961,6 @@ class ArchitectureTest {
   @ArchTest static final ArchRule onlyTheFleetKnowsNats = only("fleet").mayUse("io.nats..");
 
   @ArchTest
-  static final ArchRule onlyReportsKnowTheTerminal = only("report.terminal").mayUse("org.jline..");
-
-  @ArchTest
   static final ArchRule onlyReportsAndRequestsWriteJson =
       noClasses()
           .that()

@@ -13,6 +13,7 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Signals;
 import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
@@ -122,7 +123,8 @@ final class RunReports implements EventSink, AutoCloseable {
                 System::nanoTime,
                 tasksOfPlays(playbooks),
                 environment.terminals().columns(),
-                environment.terminals().rows())
+                environment.terminals().rows(),
+                resized -> Signals.on(List.of("WINCH"), resized))
             : new PlainScreen(
                 printed
                     ? environment.err()

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -62,13 +63,15 @@ public final class LiveScreen implements Screen {
    *
    * @param tasksOfPlay the number of tasks of each play
    * @param columns the size of a terminal that another process has; 0 if this one has it
+   * @param onResize registers what to run when the terminal of this process gets another size
    */
   public static Screen on(
       PrintStream out,
       LongSupplier nanoClock,
       Map<Place, Integer> tasksOfPlay,
       int columns,
-      int rows) {
+      int rows,
+      Consumer<Runnable> onResize) {
     LiveScreen screen = new LiveScreen(out, nanoClock, tasksOfPlay);
     Thread.ofPlatform()
         .daemon()
@@ -76,7 +79,9 @@ public final class LiveScreen implements Screen {
         .start(
             () ->
                 screen.drawLoop(
-                    columns > 0 ? () -> new Size(columns, rows) : new TerminalSizeSource()));
+                    columns > 0
+                        ? () -> new Size(columns, rows)
+                        : new TerminalSizeSource(onResize)));
     return screen;
   }
 

@@ -21,7 +21,7 @@ class LoadedClassesTest {
    * class of it costs each run a third of a second.
    */
   private static final String RARE =
-      ".* (org[.]bouncycastle|org[.]jline|io[.]nats|io[.]prometheus|com[.]sun[.]net[.]httpserver"
+      ".* (org[.]bouncycastle|io[.]nats|io[.]prometheus|com[.]sun[.]net[.]httpserver"
           + "|dev[.]plumb[.](fleet|tool[.]watch))[.].*";
 
   @Test
