@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Containers after an undo, with the real docker, compose and registry. */
+/**
+ * Containers after an undo, with the real docker, compose and registry. {@code
+ * -Dplumb.containerd=true} selects that image store.
+ */
 @OnTheLab(
     hosts = "node1",
     packages = {"docker.io", "busybox-static", "docker-registry"})
@@ -35,6 +38,9 @@ class ContainerUndoLabTest {
 
   @BeforeAll
   static void install() {
+    if (Boolean.getBoolean("plumb.containerd")) {
+      NewerDocker.useContainerdStore(HOST);
+    }
     output(
         HOST,
         """
@@ -54,21 +60,6 @@ class ContainerUndoLabTest {
             .formatted(IMAGE));
   }
 
-  private static void installCompose() {
-    output(
-        HOST,
-        """
-        docker compose version && exit
-        grep -q trixie /etc/os-release && exec apt-get -qqy install docker-compose
-        # Debian 12 has only version 1, so the program comes from the package of Debian 13.
-        set -e; cd $(mktemp -d); mkdir -p lists/partial
-        awk '$1 == "deb" { print "deb", $2, "trixie main"; exit }' /etc/apt/sources.list >sources.list
-        set -- -o Dir::Etc::sourcelist=$PWD/sources.list -o Dir::Etc::sourceparts=- -o Dir::State::lists=$PWD/lists -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=
-        apt-get "$@" update; apt-get "$@" download docker-compose; dpkg-deb -x docker-compose_*.deb package
-        install -D "$(find package -type f -name docker-compose -size +1M)" /usr/local/lib/docker/cli-plugins/docker-compose
-        """);
-  }
-
   @AfterEach
   void remove() {
     output(
@@ -85,7 +76,7 @@ class ContainerUndoLabTest {
    */
   private LabHosts.Ran apply(String tasks, String... more) throws IOException {
     if (tasks.contains("compose")) {
-      installCompose();
+      NewerDocker.installCompose(HOST);
     }
     Files.writeString(
         folder.resolve("plumb.yml"), "keep_undo: 5\ninventory: " + LabHosts.inventory());
