@@ -61,9 +61,21 @@ class DifferencesFromAnsibleTest {
           touch f | ini_file: {path: ~f, section: a, option: b, value: c} |
           printf 'h ssh-ed25519 %s\\n' AAAA BBBB >f | known_hosts: {path: ~f, name: h, key: h KEY} | several keys
           echo h ssh-ed25519 AAAA >f | known_hosts: {path: ~f, name: h, key: h KEY} |
-          printf 'a\\r\\nb\\r\\n' >t.j2 | template: {src: ~t.j2, dest: ~f} | end with CRLF
-          printf 'a\\r\\nb\\r\\n' >t.j2 | template: {src: ~t.j2, dest: ~f, newline_sequence: '\\r\\n'} |
-          echo a >t.j2 | template: {src: ~t.j2, dest: ~f} |
+          printf 'a\\r\\nb\\r\\n' >t.j2 | template: {src: ~t.j2, dest: ~f} |
+          echo auth required a.so x >s | pamd: {path: ~, name: s, type: auth, control: required, module_path: a.so, module_arguments: []} | plumb leaves them
+          echo auth required a.so >s | pamd: {path: ~, name: s, type: auth, control: required, module_path: a.so, module_arguments: []} |
+          echo auth required a.so x >s | pamd: {path: ~, name: s, type: auth, control: required, module_path: a.so, new_control: optional} |
+          echo auth required a.so x >s | pamd: {path: ~, name: s, type: auth, control: required, module_path: a.so, module_arguments: '{{ omit }}'} |
+          echo auth required a.so x >s | pamd: {path: ~, name: s, type: auth, control: required, module_path: a.so, module_arguments: ''} |
+          echo '<r><a/><a/></r>' >x | xml: {path: ~x, xpath: /r/a, add_children: [b]} | only to the last
+          echo '<r><a/></r>' >x | xml: {path: ~x, xpath: /r/a, add_children: [b]} |
+          echo '<r><a/><a/></r>' >x | xml: {path: ~x, xpath: /r/a, add_children: [b], insertafter: true} |
+          mkdir -m 755 s; touch s/f; mkdir -m 750 d | synchronize: {src: ~s/, dest: ~d} | the mode 0755 of its source; plumb leaves it 0750
+          mkdir -m 755 s s/u d; touch s/f; mkdir -m 700 d/u | synchronize: {src: ~s/, dest: ~d} | d/u the mode 0755
+          mkdir -m 755 s d; touch s/f; mkdir -m 700 s/u; mkdir -m 755 d/u | synchronize: {src: ~s/, dest: ~d} |
+          mkdir -m 755 s; touch s/f; mkdir -m 750 d | synchronize: {src: ~s/, dest: ~d, perms: false} |
+          mkdir -m 755 s; mkdir -m 750 d | synchronize: {src: ~s/, dest: ~d} |
+          mkdir -m 750 s; touch s/f | synchronize: {src: ~s/, dest: ~d} |
           openssl genpkey -algorithm ed25519 -out k | openssl_privatekey: {path: ~k, state: absent, backup: true} | keeps a backup
           touch c | x509_certificate: {path: ~c, state: absent, backup: true} | keeps a backup
           touch c | openssl_csr: {path: ~c, state: absent, backup: true} | keeps a backup

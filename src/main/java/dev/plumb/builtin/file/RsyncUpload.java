@@ -323,6 +323,36 @@ final class RsyncUpload {
         .filter(_ -> isDest && (flags.owner().isPresent() || flags.group().isPresent()));
   }
 
+  /**
+   * Describes a directory that rsync would give its source's mode, if the task changes something.
+   */
+  Optional<String> keptDirectoryMode(Uploaded found) {
+    if (omitsModes()
+        || flags.changesDirectoryModes()
+        || !(copy().src().orElseThrow() instanceof FileSource.Folder folder)
+        || !(plan(found) instanceof Plan.Needed)) {
+      return Optional.empty();
+    }
+    List<TargetFile> below = found.copy().below();
+    Map<String, FileMode> followed = directoryModes(folder, below);
+    for (int i = 0; i < below.size(); i++) {
+      String path = i == 0 ? "" : folder.tree().entries().get(i - 1).path();
+      FileMode source = spec.src().modes().getOrDefault(path, Permissions.NEW_FOLDER);
+      if ((i == 0 || folder.tree().entries().get(i - 1) instanceof FileTree.Entry.Folder)
+          && below.get(i).entry() instanceof FileEntry.Directory old
+          && !followed.containsKey(path)
+          && ((old.attributes().mode().bits() ^ source.bits()) & 01077) != 0) {
+        return Optional.of(
+            "Ansible gives the directory %s the mode %s of its source; plumb leaves it %s. Set the mode with \"file\", or write \"perms: false\"."
+                .formatted(
+                    i == 0 ? root(folder) : root(folder).child(path),
+                    source,
+                    old.attributes().mode()));
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Returns what rsync would copy as well, if the task changes something. */
   List<Diagnostic> warnings(Uploaded found) {
     SynchronizeModule.RsyncOptions options = spec.options();

@@ -20,6 +20,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CopiesFromDelegate;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -43,6 +44,7 @@ import java.util.Optional;
 public final class SynchronizeModule
     implements TaskModule<SynchronizeModule.Spec, SynchronizeModule.Found>,
         ChangesFiles<SynchronizeModule.Spec>,
+        DiffersFromAnsible<SynchronizeModule.Spec, SynchronizeModule.Found>,
         Warns<SynchronizeModule.Spec, SynchronizeModule.Found>,
         CopiesFromDelegate,
         ShowsLines<SynchronizeModule.Spec, SynchronizeModule.Found> {
@@ -305,6 +307,13 @@ public final class SynchronizeModule
   @Override
   public List<Diagnostic> warnings(Spec spec, Found found) {
     return found instanceof Uploaded files ? new RsyncUpload(spec).warnings(files) : List.of();
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, Found found) {
+    return found instanceof Uploaded files
+        ? Probe.constant(new RsyncUpload(spec).keptDirectoryMode(files))
+        : NONE;
   }
 
   @Override

@@ -12,7 +12,6 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
-import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Reversible;
@@ -26,8 +25,7 @@ import java.util.Optional;
 
 /** Keeps a file on the host as a template renders it: {@code copy}, after the rendering. */
 public final class TemplateModule
-    implements DiffersFromAnsible<TemplateSpec, CopyFound>,
-        TaskModule<TemplateSpec, CopyFound>,
+    implements TaskModule<TemplateSpec, CopyFound>,
         ChangesFiles<TemplateSpec>,
         Warns<TemplateSpec, CopyFound>,
         Reversible<TemplateSpec, CopyFound>,
@@ -42,13 +40,6 @@ public final class TemplateModule
             TemplateSpec.class,
             "Writes a file on the host from a FreeMarker template, or a directory from one of templates.")
         .with(ModuleTrait.CREATES_FILES, ModuleTrait.RENDERS_TEMPLATE);
-  }
-
-  @Override
-  public Probe<Optional<String>> difference(TemplateSpec spec, CopyFound found) {
-    return DiffersFromAnsible.when(
-        spec.keepsCrlf(),
-        "The template's lines end with CRLF. Ansible writes LF; plumb keeps them. Set \"newline_sequence\" to the ending that the file must have.");
   }
 
   @Override

@@ -163,14 +163,6 @@ record TemplateSpec(
     return new Content.Inline(utf8 ? Bytes.utf8(text) : Bytes.of(text.getBytes(charset)));
   }
 
-  /** Returns whether each line of the file ends with CRLF, although the task names no ending. */
-  boolean keepsCrlf() {
-    return newlineSequence.isEmpty()
-        && src instanceof FileSource.Upload(_, Content.Inline(Bytes rendered), _)
-        && rendered.utf8().contains("\r\n")
-        && !rendered.utf8().replace("\r\n", "").contains("\n");
-  }
-
   /** No host can start such a script. */
   private static boolean isScriptWithCrlf(Content content) {
     return content instanceof Content.Inline(Bytes rendered)

@@ -1,23 +1,30 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ArgContext;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.DiffersFromAnsible;
+import dev.plumb.module.internal.RunContext;
+import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Changes the rules of a PAM service. */
-public final class PamdModule implements TextFileModule<PamdModule.Spec> {
+public final class PamdModule
+    implements TextFileModule<PamdModule.Spec>, DiffersFromAnsible<PamdModule.Spec, EditedFile> {
 
   private static final Pattern RULE =
       Pattern.compile("(-?(?:auth|account|session|password))\\s+(\\[[^]]*]|\\S+)\\s+(\\S+)(.*)");
@@ -61,7 +68,8 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
               defaultValue = "/etc/pam.d")
           RemotePath path,
       WriteOptions write,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language,
+      @Canonical.Added @Canonical.Omitted EmptyList emptyList) {
 
     Spec {
       // In Ansible content, an empty string replaces the arguments with none.
@@ -79,6 +87,17 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
         throw new IllegalArgumentException(
             "must have \"new_type\", \"new_control\" and \"new_module_path\" for a new rule");
       }
+    }
+  }
+
+  /** Whether the task has an empty list of arguments, and does not merely omit them. */
+  record EmptyList(boolean isGiven) {
+
+    static EmptyList derive(Map<String, Object> spec, ArgContext context) {
+      return new EmptyList(
+          List.of().equals(spec.get("moduleArguments"))
+              && context instanceof RunContext run
+              && run.hasList("module_arguments"));
     }
   }
 
@@ -160,6 +179,21 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
       }
     }
     return lines.equals(old) ? text : String.join("\n", lines) + "\n";
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, EditedFile found) {
+    return DiffersFromAnsible.when(
+        spec.emptyList().isGiven()
+            && spec.state() == State.UPDATED
+            && found
+                .text()
+                .content()
+                .utf8()
+                .lines()
+                .flatMap(line -> Rule.parse(line).stream())
+                .anyMatch(rule -> matches(spec, rule) && !rule.arguments().isEmpty()),
+        "For an empty list in \"module_arguments\", Ansible removes the rule's arguments; plumb leaves them. To remove them with both, write an empty string.");
   }
 
   private static boolean matches(Spec spec, Rule rule) {

@@ -20,6 +20,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
@@ -34,7 +35,8 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
 /** Manages elements, attributes and texts of an XML file, or reads them. */
-public final class XmlModule implements FileEditModule<XmlModule.Spec> {
+public final class XmlModule
+    implements FileEditModule<XmlModule.Spec>, DiffersFromAnsible<XmlModule.Spec, EditedFile> {
 
   /** How a task writes child elements. */
   enum InputType {
@@ -228,6 +230,19 @@ public final class XmlModule implements FileEditModule<XmlModule.Spec> {
     return spec.path().isEmpty() || spec.onlyReads()
         ? Plan.inSync()
         : FileEditModule.super.plan(spec, found);
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, EditedFile found) {
+    return DiffersFromAnsible.when(
+        !spec.addChildren().isEmpty()
+            && !spec.insertbefore()
+            && !spec.insertafter()
+            && spec.state() != Presence.ABSENT
+            && spec.xpath().isPresent()
+            && !(plan(spec, found) instanceof Plan.Blocked)
+            && matches(spec, found).size() > 1,
+        "The xpath selects several elements. Ansible adds the children only to the last; plumb adds them to each. Select one element.");
   }
 
   /** Returns what the task selects; what it reads must exist. */

@@ -84,6 +84,12 @@ record RenderedArgs(
   }
 
   @Override
+  public boolean hasList(String argument) {
+    return instance.task().args() instanceof Value.Entries args
+        && args.get(argument).map(this::render).orElse(null) instanceof Value.Items;
+  }
+
+  @Override
   public String firstValue(List<String> key, String value) {
     return scope.firstValue(target, key, value);
   }

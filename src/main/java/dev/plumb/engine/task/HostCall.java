@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.RoundTrip;
@@ -112,14 +113,18 @@ record HostCall<S extends Record, T>(
         probe.questions().isEmpty()
             ? probe.read(List.of())
             : session().queryNow(RoundTrip.Cause.DEFERRED_PROBES, call.runAs(), probe);
-    return reading instanceof Reading.Observed<Optional<String>>(Optional<String> detail)
-        ? detail.map(
-            text ->
-                Diagnostic.warning(
-                    "Result differs from Ansible's",
-                    call.instance().task().location().module(),
-                    text))
-        : Optional.empty();
+    Place place = call.instance().task().location().module();
+    return switch (reading) {
+      case Reading.Observed<Optional<String>>(Optional<String> detail) ->
+          detail.map(text -> Diagnostic.warning("Result differs from Ansible's", place, text));
+      case Reading.Unreadable<Optional<String>> _ ->
+          Optional.of(
+              Diagnostic.warning(
+                  "Result not compared with Ansible's",
+                  place,
+                  "A query has failed, so plumb cannot tell whether Ansible would leave another host. For the known differences, run:\n    plumb doc "
+                      + module.name()));
+    };
   }
 
   /**

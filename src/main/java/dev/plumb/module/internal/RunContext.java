@@ -11,6 +11,9 @@ public interface RunContext extends ArgContext {
   /** Returns the first bytes of an archive that {@link #source} has returned, without its gzip. */
   Bytes beginning(Content archive);
 
+  /** Returns whether the task has a list for an argument, which may be empty. */
+  boolean hasList(String argument);
+
   /** Returns the value that this run has first given a key on the call's host: this or another. */
   String firstValue(List<String> key, String value);
 }

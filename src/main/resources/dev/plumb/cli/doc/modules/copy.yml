@@ -6,7 +6,7 @@ returns:
   backup_file: With backup, the path of the old content.
   src: The name of the source, or its path on the host.
 differences:
-  - A replaced file keeps its access control list, extended attributes and SELinux label. In a directory that other users can write to, it keeps them only if its owner stays the same.
+  - In a directory that other users can write to, a replaced file keeps its access control list, extended attributes and SELinux label only if its owner stays the same.
   - "For a directory of the host, `mode` applies to its files if the task has `directory_mode` or the mode has no execute bit. Otherwise it applies to the top directory of the copy, as it always does in Ansible content."
   - SELinux contexts and attributes can be set for single files only. In Ansible content, a context for a directory fails only on a host with SELinux.
   - "`md5sum` is null for a file of 64 MiB or more."

@@ -9,8 +9,8 @@ returns:
   backup_file: With backup, the path of the old content.
   src: The name of the template.
 differences:
-  - A replaced file keeps its access control list, extended attributes and SELinux label. In a directory that other users can write to, it keeps them only if its owner stays the same.
-  - Line endings of the template stay unless `newline_sequence` is set. Ansible content gets a warning where that matters.
+  - In a directory that other users can write to, a replaced file keeps its access control list, extended attributes and SELinux label only if its owner stays the same.
+  - The line endings of a FreeMarker template stay unless `newline_sequence` is set. A script that begins with `#!` gets LF in both languages.
   - Into a directory, the file is named without `.ftl`.
 examples: |
   - name: configuration from the template templates/nginx.conf.ftl
