@@ -62,6 +62,25 @@ class AbsentClusterHostsTest {
     assertThat(project.file("secret-b")).doesNotExist();
   }
 
+  @Test
+  void namesAnUnreachableHostOutsideTheLimitWhoseFactsTheTaskNeeds() {
+    String hosts =
+        project.write(
+            "down.yml",
+            "all: {hosts: {a: {ansible_host: 127.0.0.1, ansible_port: 1}, b: {ansible_connection: local}}}");
+    String site =
+        project.write(
+            "facts.yml",
+            "- {hosts: all, tasks: [cluster_secret: {path: '%s-${ansible_architecture}'}]}"
+                .formatted(project.path("secret")));
+
+    assertThat(project.plumb("check", site, "-i", hosts, "--limit", "b"))
+        .as(project::output)
+        .isEqualTo(3);
+    assertThat(project.output())
+        .contains("arguments on a are unknown: they need its facts, but it is unreachable");
+  }
+
   @ParameterizedTest
   @CsvSource({"member | default(false), true", "inventory_hostname == 'b', false"})
   void warnsIfAVariableThatAHostLacksLeavesItOut(String condition, boolean warns) {

@@ -14,6 +14,7 @@ import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.Turn;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -222,23 +223,37 @@ public final class ClusterTaskRun {
       }
     }
     for (HostRun host : out) {
-      if (host.awaitsRescue() && !host.missed().mayInclude(instance, Unknown.NAMED)) {
-        warnOfExclusion(host, MAY_DEPEND);
-        continue;
-      }
-      PreparedTask prepared = host.prepared().now(instance);
-      Optional<PreparedTask.Item> item = itemAt(prepared, index);
-      if (host.awaitsRescue() && item.orElse(null) instanceof PreparedTask.Item.Invalid) {
-        // A missed task may define what its condition lacks.
-        item = itemAt(host.missed().prepare(instance, Unknown.NAMED), index);
-      }
-      collectCallWithoutProbing(host.name(), item, asked);
-      if (!asked.attempts().isEmpty()
-          && item.map(PreparedTask.Item.Skipped.class::isInstance).orElse(true)) {
-        checkExclusion(host, prepared, index, asked);
+      try {
+        collectCallOfAbsent(host, index, asked);
+      } catch (UnreachableException e) {
+        asked
+            .unknown()
+            .add(
+                new UnknownCall(
+                    host.name(),
+                    "they need its facts, but it is unreachable (%s)"
+                        .formatted(e.reason().summary())));
       }
     }
     return asked;
+  }
+
+  private void collectCallOfAbsent(HostRun host, int index, ItemCalls asked) {
+    if (host.awaitsRescue() && !host.missed().mayInclude(instance, Unknown.NAMED)) {
+      warnOfExclusion(host, MAY_DEPEND);
+      return;
+    }
+    PreparedTask prepared = host.prepared().now(instance);
+    Optional<PreparedTask.Item> item = itemAt(prepared, index);
+    if (host.awaitsRescue() && item.orElse(null) instanceof PreparedTask.Item.Invalid) {
+      // A missed task may define what its condition lacks.
+      item = itemAt(host.missed().prepare(instance, Unknown.NAMED), index);
+    }
+    collectCallWithoutProbing(host.name(), item, asked);
+    if (!asked.attempts().isEmpty()
+        && item.map(PreparedTask.Item.Skipped.class::isInstance).orElse(true)) {
+      checkExclusion(host, prepared, index, asked);
+    }
   }
 
   /** Finds out whether a host lacks an item only because it has not run earlier tasks. */
