@@ -30,7 +30,9 @@ import dev.plumb.cli.doc.DocCommand;
 import dev.plumb.cli.doc.SchemaCommand;
 import dev.plumb.cli.fleet.FleetCommand;
 import dev.plumb.cli.fleet.WorkerCommand;
+import dev.plumb.cli.option.BadOptionException;
 import dev.plumb.cli.option.LinkedProject;
+import dev.plumb.cli.option.SettingErrors;
 import dev.plumb.cli.run.AbortedRun;
 import dev.plumb.cli.startup.TrainCommand;
 import dev.plumb.diagnostic.BadInputException;
@@ -203,10 +205,7 @@ public final class Cli {
         if (words.addAll(1, command.defaults(innermost, environment))) {
           innermost = parse(words);
         }
-        Optional<WarmUse> warm = WarmCommand.begin(innermost, isWarm, environment);
-        int status = run(command, innermost, typed);
-        warm.ifPresent(WarmUse::leaveProcess);
-        return status;
+        return run(command, innermost, typed);
       } catch (BadInputException e) {
         AbortedRun.report(innermost, e.diagnostics(), ExitStatus.BAD_INPUT, environment);
         throw e;
@@ -224,7 +223,14 @@ public final class Cli {
   }
 
   private <O> int run(Subcommand<O> command, ParseResult given, ParseResult typed) {
-    return command.runAsTyped(command.options(given, environment), typed, environment);
+    try {
+      Optional<WarmUse> warm = WarmCommand.begin(given, isWarm, environment);
+      int status = command.runAsTyped(command.options(given, environment), typed, environment);
+      warm.ifPresent(WarmUse::leaveProcess);
+      return status;
+    } catch (BadOptionException e) {
+      throw SettingErrors.located(e, given, typed, environment);
+    }
   }
 
   /** Declares only the given command, or all of them if there is no such command. */

@@ -26,11 +26,11 @@ final class HelpText {
 
   private static final List<Group> COMMANDS =
       List.of(
-          new Group("Daily work", true, "check apply plan undo prune adopt runs run"),
+          new Group("Daily work", true, "up status check apply plan undo prune adopt runs run"),
           new Group("Writing playbooks", true, "init doc lint test vault"),
           new Group("Hosts and variables", false, "inventory vars facts"),
           new Group("Ansible", false, "ansible-playbook convert"),
-          new Group("The cluster and the lab", false, "up status graph lab"),
+          new Group("The cluster and the lab", false, "graph lab"),
           new Group("Operation", false, "watch record unlock warm fleet worker"),
           new Group("Other commands", false, ""));
 

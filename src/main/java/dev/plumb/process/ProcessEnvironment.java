@@ -187,7 +187,8 @@ public record ProcessEnvironment(
   public void printError(Function<DiagnosticPrinter, String> text) {
     TextStyle style = new TextStyle(colors.colors(terminals.err(), variables));
     PrintStream to = style.colors() ? errScreen : err;
-    to.print(text.apply(new DiagnosticPrinter(style, redaction()::apply)));
+    DiagnosticPrinter printer = new DiagnosticPrinter(style, redaction()::apply);
+    to.print(text.apply(terminals.err() ? printer.joiningWarnings() : printer));
     to.flush();
   }
 

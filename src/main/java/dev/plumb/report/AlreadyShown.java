@@ -14,11 +14,10 @@ public final class AlreadyShown {
   private List<String> lastApplied = List.of();
 
   /** Returns the diff of a change, or a line that names the host for which it stands above. */
-  public List<String> diff(TaskResult result, TaskResult.PropertyChange change) {
-    HostName first =
-        change.diff().isEmpty() ? null : diffs.putIfAbsent(change.diff(), result.host());
+  public List<String> diff(TaskResult result, List<String> diff) {
+    HostName first = diff.isEmpty() ? null : diffs.putIfAbsent(diff, result.host());
     return first == null || first.equals(result.host())
-        ? change.diff()
+        ? diff
         : List.of("(the same diff as on " + first + ")");
   }
 

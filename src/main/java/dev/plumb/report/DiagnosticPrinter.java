@@ -7,8 +7,11 @@ import dev.plumb.diagnostic.Severity;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.event.PrintedCommands;
 import dev.plumb.value.Redaction;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -23,6 +26,7 @@ public final class DiagnosticPrinter {
   private final int columns;
 
   private final UnaryOperator<String> mask;
+  private final boolean joinsWarnings;
 
   /** Creates a printer of the problems of events, which are masked already. */
   public DiagnosticPrinter(TextStyle style) {
@@ -33,13 +37,20 @@ public final class DiagnosticPrinter {
    * @param mask what the stream will do to the text
    */
   public DiagnosticPrinter(TextStyle style, UnaryOperator<String> mask) {
-    this(style, mask, 0);
+    this(style, mask, 0, false);
   }
 
-  private DiagnosticPrinter(TextStyle style, UnaryOperator<String> mask, int columns) {
+  private DiagnosticPrinter(
+      TextStyle style, UnaryOperator<String> mask, int columns, boolean joinsWarnings) {
+    this.joinsWarnings = joinsWarnings;
     this.mask = mask;
     this.style = style;
     this.columns = columns;
+  }
+
+  /** Returns a printer that makes one entry of the warnings with the same summary. */
+  public DiagnosticPrinter joiningWarnings() {
+    return new DiagnosticPrinter(style, mask, columns, true);
   }
 
   /** Formats all diagnostics, separated by empty lines. */
@@ -48,12 +59,21 @@ public final class DiagnosticPrinter {
         Comparator.comparing((Diagnostic d) -> d.place().source().name())
             .thenComparingInt(d -> d.place().line())
             .thenComparingInt(d -> d.place().column());
+    Map<Object, List<Diagnostic>> entries = new LinkedHashMap<>();
+    for (Diagnostic each : diagnostics.stream().distinct().sorted(byPlace).toList()) {
+      Object kind = joinsWarnings && !each.isError() ? each.summary() : each;
+      entries.computeIfAbsent(kind, _ -> new ArrayList<>()).add(each);
+    }
     StringBuilder out = new StringBuilder();
-    for (Diagnostic diagnostic : diagnostics.stream().distinct().sorted(byPlace).toList()) {
+    for (List<Diagnostic> entry : entries.values()) {
       if (!out.isEmpty()) {
         out.append('\n');
       }
-      printOne(diagnostic, out);
+      printOne(entry.getFirst(), out);
+      for (int i = 1; i < entry.size(); i++) {
+        further(entry.get(i), !entry.get(i).detail().equals(entry.get(i - 1).detail()))
+            .forEach(line -> out.append(line).append('\n'));
+      }
     }
     return out.toString();
   }
@@ -75,7 +95,39 @@ public final class DiagnosticPrinter {
 
   /** As {@link #lines(Diagnostic)}, for a terminal of this width. */
   public List<String> lines(Diagnostic diagnostic, int width) {
-    return new DiagnosticPrinter(style, mask, width).lines(diagnostic);
+    return new DiagnosticPrinter(style, mask, width, joinsWarnings).lines(diagnostic);
+  }
+
+  /** Formats a warning as a part of the entry of another: without summary and source line. */
+  List<String> further(Diagnostic warning, boolean withDetail) {
+    String where = where(warning);
+    List<String> lines = new ArrayList<>();
+    if (!where.isEmpty()) {
+      lines.add("  Also " + where);
+    }
+    if (withDetail || where.isEmpty()) {
+      lines.addAll(detail(warning, where.isEmpty() ? "  " : "    "));
+    }
+    return lines;
+  }
+
+  /** Returns the heading of warnings whose kind has an entry above. */
+  String moreWarnings(String summary, int count) {
+    return "%s %s (%d more)".formatted(style.warning("Warning:"), style.bold(summary), count);
+  }
+
+  private static String where(Diagnostic diagnostic) {
+    String place = diagnostic.place().toString();
+    String context = diagnostic.context();
+    return Redaction.withoutControls(
+        place + (place.isEmpty() || context.isEmpty() ? "" : ", ") + context);
+  }
+
+  private List<String> detail(Diagnostic diagnostic, String indentation) {
+    return Redaction.withoutControls(PrintedCommands.onlyExact(diagnostic.detail(), mask))
+        .lines()
+        .map(line -> line.isBlank() ? "" : indentation + line)
+        .toList();
   }
 
   private void printOne(Diagnostic diagnostic, StringBuilder out) {
@@ -88,16 +140,12 @@ public final class DiagnosticPrinter {
       return;
     }
     out.append("\n\n");
-    String where = Redaction.withoutControls(diagnostic.place().toString());
-    String context = Redaction.withoutControls(diagnostic.context());
-    if (!where.isEmpty() || !context.isEmpty()) {
-      String comma = where.isEmpty() || context.isEmpty() ? "" : ", ";
-      out.append("  ").append(where).append(comma).append(context).append("\n\n");
+    String where = where(diagnostic);
+    if (!where.isEmpty()) {
+      out.append("  ").append(where).append("\n\n");
     }
     excerpt(diagnostic.place(), mark, out);
-    Redaction.withoutControls(PrintedCommands.onlyExact(diagnostic.detail(), mask))
-        .lines()
-        .forEach(line -> out.append(line.isBlank() ? "" : "  " + line).append('\n'));
+    detail(diagnostic, "  ").forEach(line -> out.append(line).append('\n'));
   }
 
   private void excerpt(Place place, UnaryOperator<String> mark, StringBuilder out) {

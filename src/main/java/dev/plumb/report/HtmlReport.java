@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
+import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
@@ -144,7 +145,8 @@ public final class HtmlReport extends FileReport {
   private static String sentence(RunRecord run, Event.RunEnded ended) {
     String summary = RunSummary.of(ended, run.isCheck());
     return (ended.interrupted() ? "Interrupted: " : "")
-        + (summary.isEmpty() ? "No hosts" : summary);
+        + (summary.isEmpty() ? "No hosts" : summary)
+        + (ended.undone().isEmpty() ? "" : "; undone on " + ended.undone().size());
   }
 
   private List<String> about(RunRecord run, Event.RunEnded ended) {
@@ -158,9 +160,19 @@ public final class HtmlReport extends FileReport {
     about.add("by " + startedBy);
     about.add("exit status " + exitStatus.applyAsInt(ended));
     about.add("run " + run.started().id());
+    addHosts(about, "undone: ", undone(ended, true));
+    addHosts(about, "partly undone: ", undone(ended, false));
+    addHosts(about, "not undone: ", ended.notUndone().stream().map(NotUndone::host).toList());
     addHosts(about, "stopped because other hosts failed: ", ended.stopped());
     addHosts(about, "not attempted because other hosts failed: ", ended.notAttempted());
     return about;
+  }
+
+  private static List<HostName> undone(Event.RunEnded ended, boolean wholly) {
+    return ended.undone().entrySet().stream()
+        .filter(remains -> remains.getValue().isEmpty() == wholly)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private static void addHosts(List<String> about, String what, List<HostName> hosts) {

@@ -53,7 +53,7 @@ final class Markup {
     List<String> lines = new ArrayList<>();
     for (TaskResult.PropertyChange difference : result.differences()) {
       lines.add(difference.describe());
-      lines.addAll(shown.diff(result, difference));
+      lines.addAll(shown.diff(result, difference.diff()));
     }
     lines.addAll(shown.lastApplied(result));
     group

@@ -54,6 +54,7 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
           UndoPlan plan = new UndoPlan(Restorations.of(run), undo.run(), work, false);
           if (!plan.isComplete() && !undo.partial() && !isCheck) {
             plan.refuseAll();
+            noteUntouched(work);
             return;
           }
           if (!plan.hasChanges() && undo.resumed().isEmpty()) {
@@ -75,6 +76,7 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                   : Optional.empty();
           if (obstacle.isPresent()) {
             plan.refuseHandlers(obstacle.get());
+            noteUntouched(work);
             return;
           }
           Protection protection = new Protection(run);
@@ -98,6 +100,15 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
           warnOfFailedRuns(undo.failedBefore());
         },
         _ -> Optional.of(finished.get() ? UndoRecorder.End.FINISHED : UndoRecorder.End.OPEN));
+  }
+
+  /** A refusal on one host stops the undo on all, which must not count as in sync. */
+  private void noteUntouched(List<Restorations.Work> work) {
+    run.noteNotAttempted(
+        work.stream()
+            .filter(each -> !each.host().isFailed() && !each.recordLines().isEmpty())
+            .map(each -> each.host().name())
+            .toList());
   }
 
   private void warnOfFailedRuns(List<String> ids) {

@@ -137,7 +137,7 @@ class DailyWorkTest {
   void listsWhoChangedHowMuchFromWhichCommit() throws IOException {
     String commit =
         git("git add -A; git -c user.name=a -c user.email=a@b commit -qm a; git rev-parse HEAD")
-            .substring(0, 10);
+            .substring(0, 8);
     String user = ProcessEnvironment.description().split(",", 2)[0];
     plumb("apply");
     project.write("site.yml", Files.readString(folder.resolve("site.yml")) + "\n# edited\n");
@@ -152,9 +152,9 @@ class DailyWorkTest {
     List<String> table = output.lines().toList();
     assertThat(table.getFirst().split(" {2,}", -1))
         .containsExactly("ID", "RESULT", "CHANGES", "BY", "COMMIT", "COMMAND");
-    assertThat(table.get(1)).contains("no change", commit + "+");
-    assertThat(table.get(2).split(" {2,}", -1))
-        .endsWith("done", "1 change on 1 host", user, commit, "apply site.yml");
+    assertThat(table.get(1)).contains("none", commit + "+");
+    assertThat(output.split("\\s+", -1))
+        .containsSequence("done", "1", "on", "1", "host", user, commit, "apply", "site.yml");
   }
 
   @Test

@@ -135,7 +135,8 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         project,
         project.variableRules(given, false),
         format,
-        new SkippedRules(Set.copyOf(Flags.all(given, "--skip-rule"))),
+        Flags.using(
+            "--skip-rule", () -> new SkippedRules(Set.copyOf(Flags.all(given, "--skip-rule")))),
         Flags.has(given, "--strict"),
         Flags.all(given, "--fail-on-rule").stream().map(LintCommand::rule).toList(),
         Flags.has(given, "--list-tasks"));

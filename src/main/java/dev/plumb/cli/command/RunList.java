@@ -6,6 +6,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.report.terminal.TextTable;
 import dev.plumb.shell.ShellQuote;
 import dev.plumb.tool.history.RecordedRun;
 import dev.plumb.value.Redaction;
@@ -15,14 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The lines of {@code plumb runs}. */
 final class RunList {
 
-  private static final int COMMIT_DIGITS = 10;
+  private static final int COMMIT_DIGITS = 8;
 
   private RunList() {}
 
@@ -43,12 +42,7 @@ final class RunList {
               .map(cell -> cell.isEmpty() ? "-" : Redaction.withoutControls(cell))
               .toList());
     }
-    String format =
-        IntStream.range(0, rows.getFirst().size() - 1)
-            .map(i -> rows.stream().mapToInt(row -> row.get(i).length()).max().orElseThrow())
-            .mapToObj(width -> "%-" + width + "s  ")
-            .collect(Collectors.joining("", "", "%s"));
-    return rows.stream().map(row -> format.formatted(row.toArray())).toList();
+    return TextTable.lines(rows);
   }
 
   /** Returns the released columns, which scripts parse up to the end of the line. */
@@ -74,18 +68,15 @@ final class RunList {
 
   /** Returns nothing for a run that has not ended, because only the end has the totals. */
   private static String changes(RecordedRun run) {
-    return run.end().map(end -> changes(end, run.isCheck())).orElse("");
+    return run.end().map(RunList::changes).orElse("");
   }
 
-  private static String changes(Event.RunEnded end, boolean isCheck) {
+  private static String changes(Event.RunEnded end) {
     Collection<HostSummary> hosts = end.hosts().values();
-    String noun = isCheck ? "difference" : "change";
     int changed = sum(hosts, HostSummary::changed);
     int unknown = sum(hosts, HostSummary::unknown);
     int changedHosts = sum(hosts, host -> Integer.signum(host.changed()));
-    return (changed == 0
-            ? "no " + noun
-            : count(changed, noun) + " on " + count(changedHosts, "host"))
+    return (changed == 0 ? "none" : changed + " on " + count(changedHosts, "host"))
         + (unknown == 0 ? "" : ", " + unknown + " unknown")
         + (end.undone().isEmpty() ? "" : ", undone on " + end.undone().size());
   }

@@ -17,6 +17,7 @@ import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.Inventory;
+import dev.plumb.report.terminal.TextTable;
 import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.tool.history.RecordedRun;
 import dev.plumb.tool.history.RunHistory;
@@ -331,11 +332,12 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
         hosts.run().verbosity() > 0 || (own.isEmpty() && checkout.identities().size() == 1)
             ? all
             : own;
-    shown.forEach(
-        run ->
-            environment
-                .out()
-                .println(environment.redaction().filter(kept.describeWithChanges(run))));
+    shown.stream()
+        .map(run -> environment.redaction().filter(kept.describeWithChanges(run)))
+        .flatMap(
+            line ->
+                environment.terminals().out() ? TextTable.wrapped(line).stream() : Stream.of(line))
+        .forEach(environment.out()::println);
     if (shown.size() < all.size()) {
       environment
           .err()

@@ -16,6 +16,7 @@ import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.playbook.Keyword;
 import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.read.PlaybookLoader;
+import dev.plumb.report.terminal.TextTable;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class DocCommand implements Subcommand<Optional<String>> {
   public int run(Optional<String> name, ProcessEnvironment environment) {
     List<PlumbModule<?, ?>> modules = RunModules.find(environment);
     if (name.isEmpty()) {
-      list(modules, environment.out());
+      list(modules, environment);
       environment.out().println();
       environment.out().println("Keywords");
       environment.out().println();
@@ -146,17 +147,14 @@ public final class DocCommand implements Subcommand<Optional<String>> {
     out.println();
   }
 
-  static void list(List<PlumbModule<?, ?>> modules, PrintStream out) {
-    int width = modules.stream().mapToInt(m -> m.name().length()).max().orElse(0);
-    modules.stream()
-        .sorted(Comparator.comparing((PlumbModule<?, ?> module) -> module.name()))
-        .forEach(
-            module ->
-                out.println(
-                    module.name()
-                        + " ".repeat(width - module.name().length())
-                        + "  "
-                        + module.info().doc()));
+  private static void list(List<PlumbModule<?, ?>> modules, ProcessEnvironment environment) {
+    List<List<String>> rows =
+        modules.stream()
+            .sorted(Comparator.comparing((PlumbModule<?, ?> module) -> module.name()))
+            .map(module -> List.of(module.name(), module.info().doc()))
+            .toList();
+    (environment.terminals().out() ? TextTable.lines(rows) : TextTable.wholeLines(rows))
+        .forEach(environment.out()::println);
   }
 
   static void describe(PlumbModule<?, ?> module, PrintStream out) {

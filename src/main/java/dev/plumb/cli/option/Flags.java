@@ -3,6 +3,7 @@ package dev.plumb.cli.option;
 import dev.plumb.diagnostic.BadInputException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -111,7 +112,17 @@ public final class Flags {
 
   /** An error about the value of an option. */
   public static BadInputException invalid(String option, String problem) {
-    return new BadInputException("Invalid option", "The option " + option + " " + problem + ".");
+    return new BadOptionException(
+        option, "Invalid option", "The option " + option + " " + problem + ".");
+  }
+
+  /** Does work whose errors are about the value of an option. */
+  public static <T> T using(String option, Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (BadInputException e) {
+      throw new BadOptionException(option, e.diagnostics());
+    }
   }
 
   public static Optional<String> text(ParseResult given, String name) {

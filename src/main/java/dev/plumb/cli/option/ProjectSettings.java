@@ -208,6 +208,15 @@ public final class ProjectSettings {
     return options;
   }
 
+  /** Returns the setting that is the default of an option. */
+  static Optional<Value> defaultOf(String option, ProcessEnvironment environment) {
+    Value.Entries settings = read(environment, new ArrayList<>()).orElse(Value.Entries.EMPTY);
+    return OPTIONS.entrySet().stream()
+        .filter(setting -> setting.getValue().equals(option))
+        .flatMap(setting -> settings.get(setting.getKey()).stream())
+        .findFirst();
+  }
+
   /** Returns the names of all settings. */
   public static List<String> names() {
     List<String> names = new ArrayList<>(OPTIONS.keySet());
@@ -267,7 +276,7 @@ public final class ProjectSettings {
     return Optional.of(new Value.Entries(safe, all.keyPlaces(), all.open(), all.place()));
   }
 
-  private static List<Value> texts(Value value) {
+  static List<Value> texts(Value value) {
     return value instanceof Value.Items items ? items.list() : List.of(value);
   }
 
@@ -346,12 +355,18 @@ public final class ProjectSettings {
                                 String.join(", ", names),
                                 DidYouMean.suggestion(key, names))));
               } else if (option != null && isMissing.test(option)) {
+                SettingErrors.checkType(
+                    key, value, given.commandSpec().findOption(option), problems);
                 add(option, value, words, problems);
               }
             });
     problems.throwIfErrors();
     if (Flags.has(given, ProjectOptions.ANSIBLE) || words.contains(ProjectOptions.ANSIBLE)) {
       addSettingsOfAnsible(given, environment, words);
+    }
+    if (words.contains("--diff")
+        && given.commandSpec().findOption(ReportOptions.DIFF_BY_SETTING) != null) {
+      words.add(ReportOptions.DIFF_BY_SETTING);
     }
     return words;
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -14,6 +15,7 @@ import picocli.CommandLine.ParseResult;
  *
  * @param verbosity how often {@code -v} is given
  * @param isForReview whether a check prints each result in full
+ * @param asksForDiffs whether the command line does, and not only a setting
  * @param adHoc the format of results, for a task without a playbook
  */
 public record ReportOptions(
@@ -23,8 +25,12 @@ public record ReportOptions(
     boolean live,
     boolean isBringUp,
     boolean isForReview,
+    boolean asksForDiffs,
     Differences differences,
     Optional<AdHocReport.Format> adHoc) {
+
+  /** Accompanies a {@code --diff} that a setting has added. */
+  static final String DIFF_BY_SETTING = "--diff-by-setting";
 
   /**
    * The differences that count in a check.
@@ -48,6 +54,8 @@ public record ReportOptions(
 
   public static void declare(CommandSpec spec) {
     Flags.flag(spec, "Show the changed lines of files.", "-D", "--diff");
+    spec.addOption(
+        OptionSpec.builder(DIFF_BY_SETTING).type(boolean.class).arity("0").hidden(true).build());
     Flags.flag(
         spec,
         "Also show tasks that are ok or skipped, and work in progress; -vv adds each command, -vvv the connection.",
@@ -85,6 +93,7 @@ public record ReportOptions(
         Flags.has(given, "--live"),
         given.commandSpec().name().equals("up"),
         Flags.has(given, "--diff") || List.of("plan", "show").contains(given.commandSpec().name()),
+        Flags.has(given, "--diff") && !Flags.has(given, DIFF_BY_SETTING),
         new Differences(Flags.has(given, "--drift-only"), Flags.all(given, "--ignore")),
         Optional.empty());
   }
@@ -98,16 +107,26 @@ public record ReportOptions(
         false,
         false,
         false,
+        false,
         new Differences(false, List.of()),
         Optional.empty());
   }
 
   public ReportOptions forReview() {
-    return new ReportOptions(files, verbosity, profile, live, isBringUp, true, differences, adHoc);
+    return new ReportOptions(
+        files, verbosity, profile, live, isBringUp, true, asksForDiffs, differences, adHoc);
   }
 
   public ReportOptions withAdHoc(AdHocReport.Format format) {
     return new ReportOptions(
-        files, verbosity, profile, live, isBringUp, isForReview, differences, Optional.of(format));
+        files,
+        verbosity,
+        profile,
+        live,
+        isBringUp,
+        isForReview,
+        asksForDiffs,
+        differences,
+        Optional.of(format));
   }
 }

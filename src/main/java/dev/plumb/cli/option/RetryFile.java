@@ -45,9 +45,11 @@ public final class RetryFile {
         return Optional.empty();
       }
       Files.write(ProjectDirectory.create("", environment).resolve("retry"), unfinished);
-      // A run ends with one piece of advice.
+      boolean narrows =
+          !ended.hosts().keySet().stream().map(HostName::value).allMatch(unfinished::contains);
+      // A run ends with one piece of advice. A script may look for it in any case.
       return Optional.of("To continue with the unfinished hosts only:\n    --limit @" + FILE)
-          .filter(_ -> ended.notUndone().isEmpty());
+          .filter(_ -> ended.notUndone().isEmpty() && (narrows || !environment.terminals().out()));
     } catch (IOException _) {
       // The run counts more than this file, and its recap names the hosts.
       return Optional.empty();

@@ -26,6 +26,7 @@ public final class RunWords {
           "--color",
           "--no-color",
           "--diff",
+          ReportOptions.DIFF_BY_SETTING,
           "--live",
           "--recalled-inventory",
           "--recalled-run",

@@ -32,7 +32,9 @@ public final class VaultPasswords {
       passwords.add(read(source, environment));
     }
     for (String file : Flags.all(given, "--vault-password-file")) {
-      passwords.add(fromFile(VaultPassword.DEFAULT, file, environment));
+      passwords.add(
+          Flags.using(
+              "--vault-password-file", () -> fromFile(VaultPassword.DEFAULT, file, environment)));
     }
     if (Flags.has(given, "--ask-vault-pass")) {
       passwords.add(prompted(VaultPassword.DEFAULT, environment));

@@ -1,5 +1,6 @@
 package dev.plumb.cli.run;
 
+import dev.plumb.cli.option.BadOptionException;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.LinkedProject;
 import dev.plumb.cli.option.ProjectOptions;
@@ -148,8 +149,8 @@ public final class Inventories {
             source.matches(".*/.*|.*\\.(ya?ml|ini)")
                 ? ""
                 : " To name a host instead, add a comma:\n    -i " + source + ",";
-        throw new BadInputException(
-            "Inventory not found", "The file " + source + " does not exist." + hint);
+        throw new BadOptionException(
+            "--inventory", "Inventory not found", "The file " + source + " does not exist." + hint);
       }
     }
     return named;

@@ -32,6 +32,7 @@ import dev.plumb.report.RunSubject;
 import dev.plumb.report.TextStyle;
 import dev.plumb.report.terminal.AdHocReport;
 import dev.plumb.report.terminal.AnsibleRecap;
+import dev.plumb.report.terminal.ChangeDetail;
 import dev.plumb.report.terminal.CommandLog;
 import dev.plumb.report.terminal.DriftAdvice;
 import dev.plumb.report.terminal.LiveOutput;
@@ -50,6 +51,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -62,22 +64,31 @@ final class RunReports implements EventSink, AutoCloseable {
 
   private final Screen screen;
   private final Runnable flush;
+  private final Runnable flushWarnings;
   private final PrintStream err;
   private final List<EventSink> sinks = new ArrayList<>();
   private final List<RunTrace> traces = new ArrayList<>();
 
-  private RunReports(Screen screen, TextStyle style, ReportOptions options, PrintStream err) {
+  private RunReports(
+      Screen screen,
+      TextStyle style,
+      ReportOptions options,
+      Optional<ChangeDetail> forPerson,
+      PrintStream err) {
     this.screen = screen;
     this.err = err;
     if (options.adHoc().isPresent()) {
       this.flush = () -> {};
+      this.flushWarnings = () -> {};
       this.sinks.add(new AdHocReport(screen, style, options.adHoc().get()));
     } else {
       TerminalReport terminal = new TerminalReport(screen, style, options.verbosity() > 0);
       if (options.isForReview()) {
         terminal.forReview();
       }
+      forPerson.ifPresent(terminal::forPerson);
       this.flush = terminal::flush;
+      this.flushWarnings = terminal::flushWarnings;
       this.sinks.add(options.isBringUp() ? terminal.withoutNewProperties() : terminal);
     }
     if (options.verbosity() > 1) {
@@ -129,7 +140,15 @@ final class RunReports implements EventSink, AutoCloseable {
                 printed
                     ? environment.err()
                     : style.colors() ? environment.screen() : environment.out());
-    RunReports reports = new RunReports(screen, style, options, environment.err());
+    ChangeDetail detail =
+        mode == Mode.CHECK || options.asksForDiffs() ? ChangeDetail.DIFFS : ChangeDetail.EDITS;
+    RunReports reports =
+        new RunReports(
+            screen,
+            style,
+            options,
+            Optional.of(detail).filter(_ -> !printed && environment.terminals().out()),
+            environment.err());
     for (ReportFile file : options.files()) {
       EventSink report =
           report(file, ended -> ExitStatus.of(ended, mode).number(), clock, environment);
@@ -275,7 +294,10 @@ final class RunReports implements EventSink, AutoCloseable {
   /** Returns an environment whose questions are not overwritten by the live area. */
   ProcessEnvironment forQuestions(ProcessEnvironment environment) {
     return environment.withPrompter(
-        (text, hidden) -> screen.whileAsking(() -> environment.prompter().prompt(text, hidden)));
+        (text, hidden) -> {
+          flushWarnings.run();
+          return screen.whileAsking(() -> environment.prompter().prompt(text, hidden));
+        });
   }
 
   /** Notes a result that the reports get only as skipped. */
@@ -298,6 +320,8 @@ final class RunReports implements EventSink, AutoCloseable {
 
   @Override
   public void close() {
+    // A run that is aborted has no last event.
+    flushWarnings.run();
     screen.close();
   }
 

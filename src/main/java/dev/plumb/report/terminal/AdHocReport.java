@@ -86,7 +86,7 @@ public final class AdHocReport implements EventSink {
       lines.addAll(text(values, "stderr").lines().toList());
     } else if (result.problem().isPresent() || !result.differences().isEmpty()) {
       lines.add(headline(result));
-      ResultText.changes(result, style, true, new AlreadyShown())
+      ResultText.changes(result, style, true, ChangeDetail.FULL, new AlreadyShown())
           .forEach(line -> lines.add("    " + line));
       result.problem().ifPresent(problem -> lines.addAll(printer.lines(problem)));
     } else if (!result.printsMessage() && !values.isEmpty()) {

@@ -83,17 +83,20 @@ final class ResultText {
    * @param all whether to list all of them; otherwise many without a diff, such as those of a new
    *     directory with its files, are counted
    */
-  static List<String> changes(TaskResult result, TextStyle style, boolean all, AlreadyShown shown) {
+  static List<String> changes(
+      TaskResult result, TextStyle style, boolean all, ChangeDetail detail, AlreadyShown shown) {
     List<TaskResult.PropertyChange> changes = result.differences();
     boolean shortens =
         !all
             && changes.size() > MAX_CHANGES
-            && changes.stream().allMatch(change -> change.diff().isEmpty());
+            && changes.stream().allMatch(change -> detail.diff(change).isEmpty());
     List<String> lines = new ArrayList<>();
     for (TaskResult.PropertyChange change :
         shortens ? changes.subList(0, MAX_CHANGES / 2) : changes) {
-      lines.add(change.describe());
-      shown.diff(result, change).forEach(line -> lines.add("  " + style.diffLine(line)));
+      lines.add(detail.describe(change));
+      shown
+          .diff(result, detail.diff(change))
+          .forEach(line -> lines.add("  " + style.diffLine(line)));
     }
     if (shortens) {
       lines.add("and %d more; -v shows all".formatted(changes.size() - MAX_CHANGES / 2));

@@ -15,6 +15,7 @@ import dev.plumb.report.EffectSummary;
 import dev.plumb.report.EqualResults;
 import dev.plumb.report.RunSummary;
 import dev.plumb.report.TextStyle;
+import dev.plumb.report.WarningKinds;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -46,6 +47,8 @@ public final class TerminalReport implements EventSink {
   private final FoldedResults unknowns = new FoldedResults();
   private final UnmatchedPatterns patterns = new UnmatchedPatterns();
   private boolean isForReview;
+  private ChangeDetail detail = ChangeDetail.FULL;
+  private Optional<WarningKinds> kinds = Optional.empty();
   private int creationCount;
   private final Failures failures = new Failures();
   private final Map<Excuse, Map<HostName, Integer>> excused = new EnumMap<>(Excuse.class);
@@ -94,7 +97,7 @@ public final class TerminalReport implements EventSink {
   }
 
   @Override
-  public void accept(Event event) {
+  public synchronized void accept(Event event) {
     screen.onEvent(event);
     switch (event) {
       case Event.RunStarted started -> check = started.isCheck();
@@ -149,11 +152,37 @@ public final class TerminalReport implements EventSink {
             flush();
             printUnknowns();
           }
-          print(printer.lines(PlainWords.of(warned.warning())));
+          printWarning(PlainWords.of(warned.warning()));
         }
       }
       case Event.RunEnded ended -> endRun(ended);
     }
+  }
+
+  /** Leaves out what only a script needs: see {@link ChangeDetail} and {@link WarningKinds}. */
+  public void forPerson(ChangeDetail ofChanges) {
+    detail = ofChanges;
+    kinds = verbose ? Optional.empty() : Optional.of(new WarningKinds(printer));
+  }
+
+  private void printWarning(Diagnostic warning) {
+    if (kinds.isEmpty() || warning.isError()) {
+      print(printer.lines(warning));
+      return;
+    }
+    List<String> lines = kinds.get().add(warning);
+    if (!lines.isEmpty()) {
+      // The next warning may continue this entry.
+      printKeepingEntry(lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines);
+    }
+  }
+
+  /** Prints the warnings that wait for the end of the run. A question must not come before them. */
+  public synchronized void flushWarnings() {
+    kinds
+        .map(WarningKinds::take)
+        .filter(lines -> !lines.isEmpty())
+        .ifPresent(this::printKeepingEntry);
   }
 
   /** Prints the results that wait for equal ones. */
@@ -213,6 +242,7 @@ public final class TerminalReport implements EventSink {
         Math.max(
             hosts.length(),
             play.hosts().stream().mapToInt(host -> host.value().length()).max().orElse(0));
+    kinds.ifPresent(WarningKinds::endEntry);
     heading = style.bold("Play \"" + play.play() + "\" on " + hosts);
     if (verbose) {
       printHeading();
@@ -223,7 +253,7 @@ public final class TerminalReport implements EventSink {
     if (!heading.isEmpty()) {
       List<String> lines = lastLineHasText ? List.of("", heading) : List.of(heading);
       heading = "";
-      print(lines);
+      printKeepingEntry(lines);
     }
   }
 
@@ -269,7 +299,7 @@ public final class TerminalReport implements EventSink {
     if (verbose || !failed) {
       (isBrief && !verbose && !check && ResultText.isNew(result)
               ? List.<String>of()
-              : ResultText.changes(result, style, verbose, shown))
+              : ResultText.changes(result, style, verbose, detail, shown))
           .forEach(line -> lines.add("    " + line));
     }
     if (!failed
@@ -314,6 +344,7 @@ public final class TerminalReport implements EventSink {
     flush();
     printUnknowns();
     heading = "";
+    flushWarnings();
     List<String> lines = failures.repeated(ended.hosts(), this::headline);
     if (lastLineHasText || !lines.isEmpty()) {
       lines.add("");
@@ -357,6 +388,14 @@ public final class TerminalReport implements EventSink {
   }
 
   private void print(List<String> lines) {
+    boolean endsEntry = kinds.filter(WarningKinds::endEntry).isPresent();
+    if (endsEntry && heading.isEmpty() && !lines.isEmpty() && !lines.getFirst().isEmpty()) {
+      screen.print(List.of(""));
+    }
+    printKeepingEntry(lines);
+  }
+
+  private void printKeepingEntry(List<String> lines) {
     patterns
         .take()
         .ifPresent(line -> screen.print(List.of(style.warning("Warning:") + " " + line)));
