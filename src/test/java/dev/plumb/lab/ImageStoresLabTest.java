@@ -71,6 +71,42 @@ class ImageStoresLabTest {
   }
 
   @Test
+  void runsEachBuildInASwarmAndNamesANodeWithTheOtherStore() throws IOException {
+    String swarm =
+        """
+        - docker_swarm: {advertise_addr: "${ansible_host}", role: manager}
+        - docker_image: {name: served-base, source: import, import_path: /srv/base}
+        - docker_image: {name: served, source: build, build: {path: app}}
+        - docker_swarm_service:
+            name: served
+            image: served
+            local_image: true
+            stop_signal: SIGKILL
+            placement: {constraints: [node.hostname == node1]}
+        """;
+    output("node1", "mkdir -p /srv/base; cp /bin/busybox /srv/base");
+    Path app = Files.createDirectory(project.resolve("app"));
+    Files.writeString(
+        app.resolve("Dockerfile"),
+        "FROM served-base\nCOPY page /\nCMD [\"/busybox\", \"sleep\", \"1d\"]\n");
+
+    for (String page : List.of("one", "two")) {
+      Files.writeString(app.resolve("page"), page);
+      plumb(0, "apply", "node1", swarm);
+
+      assertThat(plumb(0, "check", "node1", swarm)).doesNotContain("Warning");
+      assertThat(output("node1", "docker exec $(docker ps -qf name=served) /busybox cat /page"))
+          .isEqualTo(page);
+    }
+
+    assertThat(plumb(0, "apply", "node1:node2", swarm))
+        .contains("served:latest has on node1. It has another one on node2");
+    plumb(0, "check", "node1:node2", swarm);
+    output("node2", "docker swarm leave --force");
+    output("node1", "docker swarm leave --force");
+  }
+
+  @Test
   void warnsOfAnotherStoreButNotOfTheOneThatRuns() throws IOException {
     output("node1", "tar -C /bin -c busybox | docker import - kept");
     String task = "- docker_daemon: {settings: {features: {containerd-snapshotter: %s}}}";

@@ -6,6 +6,7 @@ import dev.plumb.builtin.docker.service.SwarmServiceState.Managed;
 import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -16,9 +17,11 @@ import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -88,6 +91,45 @@ public final class DockerSwarmServiceModule
         .filter(plan -> !(plan instanceof ClusterPlan.InSync))
         .findFirst()
         .orElseGet(ClusterPlan.InSync::new);
+  }
+
+  /** A node finds a local image only by the ID that the first manager has. */
+  @Override
+  public List<Diagnostic> warnings(
+      Map<HostName, SwarmServiceSpec> specs, Map<HostName, SwarmServiceState> states) {
+    Map<List<String>, Map<String, List<HostName>>> hostsById = new LinkedHashMap<>();
+    new TreeMap<>(states)
+        .forEach(
+            (host, state) -> {
+              Optional<String> image = requireNonNull(specs.get(host)).imageOfManager();
+              if (image.isPresent()
+                  && state instanceof Managed managed
+                  && managed.ids().get(SwarmServiceState.IMAGE) instanceof String id) {
+                hostsById
+                    .computeIfAbsent(
+                        List.of(managed.swarmId(), image.get()), _ -> new LinkedHashMap<>())
+                    .computeIfAbsent(id, _ -> new ArrayList<>())
+                    .add(host);
+              }
+            });
+    return hostsById.entrySet().stream()
+        .filter(image -> image.getValue().size() > 1)
+        .map(image -> otherIds(image.getKey().getLast(), List.copyOf(image.getValue().values())))
+        .toList();
+  }
+
+  private static Diagnostic otherIds(String image, List<List<HostName>> hostsById) {
+    return Diagnostic.warning(
+        "Nodes cannot run the image",
+        Place.NONE,
+        """
+        The service gets the ID that %s has on %s. It has another one on %s, so no task starts there.
+        Copy the image with docker_image. If it has done so, the nodes have different image stores: give all the same value of features.containerd-snapshotter in daemon.json.\
+        """
+            .formatted(
+                image,
+                HostName.join(hostsById.getFirst()),
+                HostName.join(hostsById.stream().skip(1).flatMap(List::stream).toList())));
   }
 
   private static Diagnostic noManager(SortedMap<HostName, SwarmServiceState> states) {

@@ -1,5 +1,6 @@
 notes:
   - A new or changed service gets the manager's login for the registry of its image, so that all nodes can pull it.
+  - With `local_image`, all nodes need the same image store, because docker's containerd store gives an image another ID than the older one. Managers with different IDs get a warning.
 returns:
   service_id, running_tasks: The service, and how many of its tasks run.
   swarm_service: "Its image, command, args, user, labels, container_labels, constraints, mode and replicas."

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.builtin.docker.Recordings;
 import dev.plumb.builtin.docker.service.SwarmServiceState.Managed;
 import dev.plumb.change.ClusterPlan;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterHarness;
 import dev.plumb.remote.Step;
+import dev.plumb.value.HostName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -101,6 +104,34 @@ class DockerSwarmServiceModuleTest {
                     task, new Managed("s", Map.of(SwarmServiceState.IMAGE, id), Optional.empty()))))
         .contains("\"Image\":\"" + id + "\"");
     plan(task, EMPTY).isBlocked("Image not found").fixableByEarlierTask();
+  }
+
+  @Test
+  void warnsOnlyOfManagersOfOneSwarmWithAnotherIdOfTheLocalImage() {
+    SwarmServiceSpec local = service.read("{name: web, image: app, local_image: true}");
+    SwarmServiceState first = withImage("s", "1");
+
+    assertThat(warnings(local, first, withImage("s", "2")))
+        .singleElement()
+        .asString()
+        .contains("app:latest has on node0. It has another one on node1");
+    assertThat(List.of(first, withImage("other", "2"), EMPTY, WORKER))
+        .allSatisfy(second -> assertThat(warnings(local, first, second)).isEmpty());
+    assertThat(warnings(service.read("{name: web, image: app}"), EMPTY, EMPTY)).isEmpty();
+  }
+
+  private static SwarmServiceState withImage(String swarm, String id) {
+    return new Managed(swarm, Map.of(SwarmServiceState.IMAGE, id), Optional.empty());
+  }
+
+  private static List<String> warnings(
+      SwarmServiceSpec spec, SwarmServiceState first, SwarmServiceState second) {
+    HostName node0 = new HostName("node0");
+    HostName node1 = new HostName("node1");
+    return new DockerSwarmServiceModule()
+        .warnings(Map.of(node0, spec, node1, spec), Map.of(node0, first, node1, second)).stream()
+            .map(Diagnostic::detail)
+            .toList();
   }
 
   @Test
