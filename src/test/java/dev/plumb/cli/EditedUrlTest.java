@@ -67,6 +67,38 @@ class EditedUrlTest extends DownloadFixture {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "X-Amz-Date=1&X-Amz-Signature=a, X-Amz-Date=2&X-Amz-Signature=b, one",
+    "Expires=1&Signature=a&Key-Pair-Id=k, Expires=2&Signature=b&Key-Pair-Id=l, one",
+    "sv=1&se=1&sig=a, sv=1&se=2&sig=b, one",
+    "versionId=1&X-Amz-Signature=a, versionId=2&X-Amz-Signature=b, two",
+    "token=a, token=b, two",
+    "se=1, se=2, two"
+  })
+  void takesOnlyANewSignatureForTheSameUrl(String first, String second, String content) {
+    apply(get("1?" + first));
+    sh("cp ~www/2 ~www/1");
+
+    apply(get("1?" + second));
+
+    assertThat(file("tool")).hasContent(content);
+  }
+
+  @Test
+  void keepsTheFileOfATaskThatTurnsForceOffAndWarns() {
+    String task = "get_url: {url: 'URL/%s', dest: ~tool, force: false}";
+    apply(task.formatted("1"));
+    assertThat(plumb(0, "check site.yml")).doesNotContain("Warning");
+    declare(task.formatted("2"));
+
+    assertThat(plumb(0, "apply site.yml")).contains("File is from another URL", "force: false");
+    assertThat(file("tool")).hasContent("one");
+
+    apply(get("2"));
+    assertThat(file("tool")).hasContent("two");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"1?signature=new", "mirror"})
   void keepsAnEditedFileIfTheOtherUrlHasTheSameContent(String other) {
     apply(get("1"));

@@ -15,6 +15,7 @@ import dev.plumb.module.internal.RunContext;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +98,7 @@ public final class PamdModule
       return new EmptyList(
           List.of().equals(spec.get("moduleArguments"))
               && context instanceof RunContext run
-              && run.hasList("module_arguments"));
+              && run.written("module_arguments").orElse(null) instanceof Value.Items);
     }
   }
 

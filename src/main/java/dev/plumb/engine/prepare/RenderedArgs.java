@@ -84,9 +84,10 @@ record RenderedArgs(
   }
 
   @Override
-  public boolean hasList(String argument) {
+  public Optional<Value> written(String argument) {
     return instance.task().args() instanceof Value.Entries args
-        && args.get(argument).map(this::render).orElse(null) instanceof Value.Items;
+        ? args.get(argument).map(this::render)
+        : Optional.empty();
   }
 
   @Override

@@ -62,6 +62,7 @@ class UnappliedEditTest {
           lineinfile: {path: @/f, line: c%s}                          | ""        | ", insertbefore: BOF" | "insertbefore"
           lineinfile: {path: @/f, regexp: ^a=, line: %s}              | c         | d          | "line"
           lineinfile: {path: @/f, regexp: %s, line: c}                | ^a        | ^b         | "regexp"
+          lineinfile: {path: @/f, regexp: ^x=, line: x=%1$s, insertafter: ^%1$s} | a | b       | "insertafter"
           replace: {path: @/f, regexp: '=1', replace: %s}             | x         | y          | "replace"
           blockinfile: {path: @/f, block: c, insertafter: %s}         | ^a        | ^b         | "insertafter"
           copy: {dest: @/d/f, content: a, parents: true, directory_mode: '%s'} | 0700 | 0750   | "directory_mode"

@@ -24,6 +24,8 @@ record DownloadSource(Verdict verdict, Optional<String> offered) {
     UNNOTED,
     /** The file is from another URL, and nothing could be fetched from this one. */
     UNANSWERED,
+    /** The file is from another URL, and the task keeps it. */
+    KEPT,
     OUTDATED
   }
 

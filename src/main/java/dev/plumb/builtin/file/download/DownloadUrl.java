@@ -2,9 +2,22 @@ package dev.plumb.builtin.file.download;
 
 import dev.plumb.host.net.HostDownload;
 import dev.plumb.value.Bytes;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Where a file is downloaded from. */
 record DownloadUrl(String text) {
+
+  private static final Pattern SIGNATURE =
+      Pattern.compile("(?i)(sig|(x-(amz|goog)-)?signature)=.*");
+
+  /** What S3, CloudFront, Google Cloud Storage and Azure add to a URL with its signature. */
+  private static final Pattern SIGNING =
+      Pattern.compile(
+          "(?i)(x-(amz|goog)-(algorithm|credential|date|expires|signedheaders|security-token)"
+              + "|expires|policy|key-pair-id|awsaccesskeyid|googleaccessid"
+              + "|s[etpvri]|spr|sip|sk(oid|tid|[tesv]))=.*");
 
   public static DownloadUrl of(String text) {
     if (!text.matches("[A-Za-z][A-Za-z0-9+.-]*://[^\\s/?#]*[/?#]?\\S*")) {
@@ -19,9 +32,22 @@ record DownloadUrl(String text) {
     return HostDownload.fileName(text);
   }
 
-  /** Returns what the host notes of it. Another password leads to the same file. */
+  /** Returns what the host notes of it. Another password or signature leads to the same file. */
   String digest() {
-    return Bytes.utf8(text.replaceFirst("^([^/]*//)[^/?#]*@", "$1")).sha256().hex();
+    return Bytes.utf8(unsigned().replaceFirst("^([^/]*//)[^/?#]*@", "$1")).sha256().hex();
+  }
+
+  private String unsigned() {
+    String[] parts = text.split("\\?", 2);
+    List<String> query = parts.length < 2 ? List.of() : List.of(parts[1].split("&", -1));
+    if (query.stream().noneMatch(SIGNATURE.asMatchPredicate())) {
+      return text;
+    }
+    String rest =
+        query.stream()
+            .filter(SIGNATURE.asMatchPredicate().or(SIGNING.asMatchPredicate()).negate())
+            .collect(Collectors.joining("&"));
+    return rest.isEmpty() ? parts[0] : parts[0] + "?" + rest;
   }
 
   @Override

@@ -20,20 +20,25 @@ import java.util.TreeMap;
  *
  * @param ofFile if {@code dest} is the file
  * @param inDirectory if {@code dest} is its directory
+ * @param isForceOff whether the task has written {@code force: false}
  */
-record FirstSource(String ofFile, String inDirectory) {
+record FirstSource(String ofFile, String inDirectory, boolean isForceOff) {
 
   static FirstSource derive(Map<String, Object> spec, ArgContext context) {
     DownloadUrl url = (DownloadUrl) Objects.requireNonNull(spec.get("url"));
     String source = digest(url, spec);
     if (!(context instanceof RunContext run && spec.get("dest") instanceof Destination dest)) {
-      return new FirstSource(source, source);
+      return new FirstSource(source, source, false);
     }
     String path = dest.path().value();
     // Without an extension, the server may give each URL another name.
     String name = url.fileName().contains(".") ? url.fileName() : url.digest();
     return new FirstSource(
-        run.firstValue(List.of(path), source), run.firstValue(List.of(path, name), source));
+        run.firstValue(List.of(path), source),
+        run.firstValue(List.of(path, name), source),
+        run.written("force")
+            .filter(value -> value.toString().matches("(?i)false|no|off"))
+            .isPresent());
   }
 
   /** Headers and {@code decompress} can lead to another file, but a new credential does not. */
@@ -53,8 +58,13 @@ record FirstSource(String ofFile, String inDirectory) {
   /** Returns the variables of download-notes.sh. */
   Map<String, String> environment(RemotePath dest) {
     return Map.of(
-        "PLUMB_DESTINATION", dest.value(),
-        "PLUMB_SOURCE", ofFile,
-        "PLUMB_SOURCE_INSIDE", inDirectory);
+        "PLUMB_DESTINATION",
+        dest.value(),
+        "PLUMB_SOURCE",
+        ofFile,
+        "PLUMB_KEEPS_FILE",
+        isForceOff ? "yes" : "",
+        "PLUMB_SOURCE_INSIDE",
+        inDirectory);
   }
 }

@@ -382,6 +382,14 @@ public final class GetUrlModule
 
   @Override
   public List<Diagnostic> warnings(GetUrlSpec spec, Found found) {
+    if (found.server.source().verdict() == Verdict.KEPT) {
+      return List.of(
+          Diagnostic.warning(
+              "File is from another URL",
+              Place.NONE,
+              "%s stays as it is, because the task has \"force: false\". To download %s, remove that argument, or delete the file."
+                  .formatted(path(spec, found), spec.download().withoutSecrets())));
+    }
     if (found.server.source().verdict() == Verdict.UNANSWERED && !isOutdated(spec, found)) {
       return List.of(
           Diagnostic.warning(

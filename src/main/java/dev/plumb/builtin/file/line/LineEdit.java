@@ -33,7 +33,13 @@ record LineEdit(LineInFileSpec spec) {
     int found = index(lines, line -> spec.matches(searched(line)));
     List<Creation> all = new ArrayList<>();
     if (isPlaced && !spec.backrefs()) {
-      all.add(placement(lines, own, found));
+      // Either can be edited together with the place.
+      Creation placement = placement(lines, own, found);
+      all.add(placement.identifiedBy(wanted));
+      if (hasPattern) {
+        all.add(
+            placement.identifiedBy(Canonical.text(List.of(spec.regexp(), spec.searchString()))));
+      }
     }
     if (own >= 0 && found >= 0 && !withoutEnding(lines.get(found)).equals(wanted)) {
       all.add(
@@ -71,7 +77,6 @@ record LineEdit(LineInFileSpec spec) {
             "%s has the line already".formatted(spec.path()),
             at >= 0,
             "To move the line, apply the task once with \"state: absent\".")
-        .identifiedBy(spec.line().orElseThrow())
         .with("insertafter", spec.insertafter(), place)
         .with("insertbefore", spec.insertbefore(), place)
         .with("firstmatch", spec.firstmatch(), place);

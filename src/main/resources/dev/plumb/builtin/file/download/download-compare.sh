@@ -44,6 +44,9 @@ compare() {
   fi
   if [ -z "$noted_url" ] || [ "$noted_url" = "$(declared_url "$compared")" ]; then
     [ "$PLUMB_IF_NEWER" ] && may_be_newer && offered=$(fetch_digest 2>/dev/null) || { echo $unchanged; return; }
+  elif [ "${PLUMB_KEEPS_FILE-}" ] && [ -z "$PLUMB_IF_NEWER" ]; then
+    echo KEPT
+    return
   else
     unchanged=UNNOTED
     offered=$(fetch_digest 2>/dev/null) || { echo UNANSWERED; return; }

@@ -1,6 +1,8 @@
 notes:
   - >-
-    If you raise the version in `url` and keep `dest`, the next run downloads the new file. Without a checksum, the host notes a digest of the URL in `/var/lib/plumb/downloads` (`~/.local/state/plumb/downloads` for users other than root), and asks the server only when the URL differs, or `decompress`, or a header that is no credential. It is a change only if the content differs too, so a signed URL or a mirror raises no alarm, and later edits of the file stay. If nothing can be downloaded, the file stays, with a warning.
+    If you raise the version in `url` and keep `dest`, the next run downloads the new file. Without a checksum, the host notes a digest of the URL in `/var/lib/plumb/downloads` (`~/.local/state/plumb/downloads` for users other than root), and asks the server only when the URL differs, or `decompress`, or a header that is no credential. A new signature of a signed URL is no difference. It is a change only if the content differs too, so a mirror raises no alarm, and later edits of the file stay. If nothing can be downloaded, the file stays, with a warning.
+  - >-
+    To download a file only once, write `force: false`. It then stays after an edit of the URL, with a warning. That does not hold with `if_newer`, which is the default in Ansible content.
   - >-
     If a loop, or several tasks, try sources for one file, the first that answers provides it. Only an edit of the first URL then counts as an edit.
   - >-
