@@ -160,14 +160,14 @@ class BadReleaseLabTest {
         """);
     String tasks =
         """
-        - lineinfile: {path: /etc/haproxy/%s, line: timeout client 9s, create: true}
+        - lineinfile: {path: /etc/haproxy/FILE, line: timeout client 9s, create: true}
         - service: {name: haproxy, state: restarted}
         - shell: {cmd: 'exec 3<>/dev/tcp/127.0.0.1/84; echo disable server shop/a >&3; cat <&3', executable: /bin/bash}
         """;
 
     for (String file : List.of("errors/closed.http", "haproxy.cfg")) {
       output("node0", "systemctl restart haproxy");
-      assertThat(apply(0, "node0", tasks.formatted(file))).contains("Site may not work");
+      assertThat(apply(0, "node0", tasks.replace("FILE", file))).contains("Site may not work");
     }
   }
 
