@@ -104,7 +104,8 @@ public final class DockerSwarmServiceModule
               Optional<String> image = requireNonNull(specs.get(host)).imageOfManager();
               if (image.isPresent()
                   && state instanceof Managed managed
-                  && managed.ids().get(SwarmServiceState.IMAGE) instanceof String id) {
+                  && managed.ids().containsKey(SwarmServiceState.IMAGE)) {
+                String id = requireNonNull(managed.ids().get(SwarmServiceState.IMAGE));
                 hostsById
                     .computeIfAbsent(
                         List.of(managed.swarmId(), image.get()), _ -> new LinkedHashMap<>())
