@@ -186,9 +186,10 @@ class PlanConsequencesTest {
   void plansAnIncludeBehindTheCheckModeAsUnknown(String file) throws IOException {
     project.write("more.yml", "- copy: {dest: '%s', content: x}".formatted(project.file("out")));
     String tasks =
-        "- {ping: , register: first}\n- {include_tasks: %s, when: not ansible_check_mode}";
+        "- {ping: , register: first}\n- {include_tasks: %s, when: not ansible_check_mode}"
+            .formatted(file);
 
-    assertThat(project.plan(tasks.formatted(file))).as(project.output()).isEqualTo(2);
+    assertThat(project.plan(tasks)).as(project.output()).isEqualTo(2);
     assertThat(project.applyAsPrinted()).as(project.output()).isZero();
     assertThat(project.file("out")).exists();
   }
@@ -211,8 +212,9 @@ class PlanConsequencesTest {
     for (String file :
         List.of("more.yml", "\"{{ 'more' if first is defined else 'none' }}.yml\"")) {
       String tasks =
-          "- {ping: , register: first}\n- {include_tasks: %s, when: not ansible_check_mode}";
-      int status = project.plan(tasks.formatted(file));
+          "- {ping: , register: first}\n- {include_tasks: %s, when: not ansible_check_mode}"
+              .formatted(file);
+      int status = project.plan(tasks);
       // The probe of a command can run a program, so the plan leaves it unknown.
       assertThat(status).isEqualTo(task.contains("creates") && file.equals("more.yml") ? 2 : 0);
       assertThat(project.apply()).as(project.output()).isZero();
