@@ -29,8 +29,8 @@ enum FleetUse {
   /** It concerns only the submitter's output or process. */
   SUBMITTER(
       """
-      --color --drift-only --fleet --format --ignore --keep-runs --list-hosts --list-tags
-      --list-tasks --no-color --profile --report --syntax-check --warm
+      --color --diff-by-setting --drift-only --fleet --format --ignore --keep-runs --list-hosts
+      --list-tags --list-tasks --no-color --profile --report --syntax-check --warm
       """),
 
   /** It makes the run a relayed one. */
