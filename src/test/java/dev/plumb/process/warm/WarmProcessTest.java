@@ -378,12 +378,13 @@ class WarmProcessTest {
     playbook(
         "{shell: 'touch started; while [ -e started ]; do sleep 0.1; done', args: {chdir: %s}}\n    - ping:"
             .formatted(folder));
+    // The server is job 1 of this shell, and can stop after the launcher.
     String script =
         """
         warm=$!; trap : INT
         "$@"
         "$1" check other.yml -i localhost, -c local; echo second $?
-        fg; echo status $?; kill $warm && echo still warm
+        fg %2; echo status $?; kill $warm && echo still warm
         """;
     Files.writeString(folder.resolve("other.yml"), "- hosts: all");
     Process run = inTerminal(SERVE + script, "apply", "site.yml");
