@@ -228,7 +228,7 @@ class QuietTerminalTest {
           check | forks: many                | must be an integer, but is "many"
           check | forks: 0                   | must be at least 1
           apply | safe: "yes"                | must be true or false
-          check | warm: true                 | must be the TIME of --warm
+          check | warm: true                 | must be a value for TIME
           check | warm: soon                 | must be auto or a time
           apply | settle: soon               | must be auto, or a time
           check | host_keys: lax             | must be strict, accept-new or off

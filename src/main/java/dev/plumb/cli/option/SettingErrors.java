@@ -26,7 +26,8 @@ public final class SettingErrors {
                       Diagnostic.error(
                           "Invalid setting",
                           value.place(),
-                          "\"%s\" must be %s, but is \"%s\".".formatted(key, expected, value))));
+                          "\"%s\" must be %s, but is \"%s\". It is the default of %s."
+                              .formatted(key, expected, value, Flags.name(option)))));
     }
   }
 
@@ -39,8 +40,7 @@ public final class SettingErrors {
     if (option.type() == Integer.class) {
       return Optional.of("an integer").filter(_ -> isTrue || (isWord && !isInteger(value)));
     }
-    return Optional.of("the %s of %s".formatted(option.paramLabel(), option.longestName()))
-        .filter(_ -> isTrue);
+    return Optional.of("a value for " + option.paramLabel()).filter(_ -> isTrue);
   }
 
   private static boolean isInteger(Value value) {
