@@ -43,7 +43,9 @@ move_to_memory() {
     rmdir "$1"
     fail $exit_usage "PLUMB_LAB_DISK must be a size such as 2g; it is '$PLUMB_LAB_DISK'"
   }
-  copy_contents "$1.new" "$1"
+  # Other labs link to the same packages, and tar takes a new link for a change of the file.
+  copy_contents "$1.new" "$1" --anchored --exclude=./apt
+  cp -r "$1.new/apt" "$1"
   rm -rf "$1.new"
 }
 
