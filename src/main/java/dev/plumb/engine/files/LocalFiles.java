@@ -2,6 +2,7 @@ package dev.plumb.engine.files;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Ciphertext;
+import dev.plumb.diagnostic.ConflictMarkers;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
@@ -343,7 +344,9 @@ public final class LocalFiles {
                           + found
                           + " begins with a byte order mark, which the host does not get. Save it without one. If the host needs one, begin the template with an expression for the character U+FEFF."));
             }
-            return new SourceText(found.toString(), TextDecoder.decode(content.toArray()));
+            String text = TextDecoder.decode(content.toArray());
+            ConflictMarkers.in(found.toString(), text).ifPresent(warnings::add);
+            return new SourceText(found.toString(), text);
           } catch (IOException e) {
             throw unreadable(found, e, place);
           }
@@ -472,8 +475,12 @@ public final class LocalFiles {
         String text = TextDecoder.decodeLeniently(InputFile.bytes(path));
         return Optional.of(new Content.Inline(Bytes.utf8(decrypt(text, path, place))));
       }
+      String end = end(path);
+      if (Files.size(path) <= END) {
+        ConflictMarkers.in(path.toString(), end).ifPresent(warnings::add);
+      }
       Optional<String> problem =
-          Ciphertext.ofOtherProgram(TextDecoder.decodeLeniently(beginning) + end(path));
+          Ciphertext.ofOtherProgram(TextDecoder.decodeLeniently(beginning) + end);
       if (problem.isPresent() && !Ciphertext.isGitCrypt(beginning)) {
         // Unlike a file of a locked repository, it can be meant for a host that has the key.
         warnings.add(

@@ -1,5 +1,6 @@
 package dev.plumb.tool.lint;
 
+import dev.plumb.diagnostic.ConflictMarkers;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
@@ -95,6 +96,9 @@ public final class Lint {
                     ? problem
                     : Diagnostic.warning(
                         LintRule.INVALID_TEMPLATE.summary(), problem.place(), problem.detail()))
+        .forEach(found::add);
+    Stream.concat(usage.ownFiles().stream(), usage.jinjaFiles().stream())
+        .flatMap(file -> ConflictMarkers.in(file.name(), file.text()).stream())
         .forEach(found::add);
     found.addAll(usage.untranslated());
     usage.nondeterministic().forEach(this::warnNondeterministic);

@@ -1,5 +1,6 @@
 package dev.plumb.tool.lint;
 
+import dev.plumb.diagnostic.ConflictMarkers;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.ProblemKind;
@@ -17,6 +18,7 @@ public enum LintRule {
   CHANGED_MEANING("Meaning has changed"),
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
   COMPARISON_IN_TAG(ProblemKind.COMPARISON_IN_TAG),
+  CONFLICT_MARKERS(ConflictMarkers.SUMMARY),
   CRLF_TEMPLATE("Template with CRLF line endings"),
   DECIMAL_MODE("Mode is a decimal number"),
   DEFAULT_IN_CALCULATION(ProblemKind.DEFAULT_IN_CALCULATION),
@@ -71,6 +73,7 @@ public enum LintRule {
   public boolean isStrict() {
     return switch (this) {
       case COMMAND_INSTEAD_OF_MODULE,
+          CONFLICT_MARKERS,
           CRLF_TEMPLATE,
           DECIMAL_MODE,
           DEFAULT_IN_CONDITION,

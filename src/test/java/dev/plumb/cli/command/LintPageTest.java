@@ -45,6 +45,9 @@ class LintPageTest {
                 .replaceAll("(?m)^(?!#)", "  ")
                 .replaceFirst("(?m)^  ", "- hosts: all\n  tasks:\n  ");
     Files.writeString(folder.resolve("windows.ftl"), "port=80\r\n");
+    Files.writeString(
+        folder.resolve("unmerged.ftl"), "<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> other\n");
+    Files.writeString(folder.resolve("merged.ftl"), "a=2\n");
     Path file = Files.writeString(folder.resolve("site.yml"), playbook);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
