@@ -15,7 +15,12 @@ public final class AlreadyShown {
 
   /** Returns the diff of a change, or a line that names the host for which it stands above. */
   public List<String> diff(TaskResult result, List<String> diff) {
-    HostName first = diff.isEmpty() ? null : diffs.putIfAbsent(diff, result.host());
+    return diff(result, diff, diff);
+  }
+
+  /** As {@link #diff(TaskResult, List)}, for diffs that count as the same if a part of them is. */
+  public List<String> diff(TaskResult result, List<String> diff, List<String> part) {
+    HostName first = diff.isEmpty() ? null : diffs.putIfAbsent(part, result.host());
     return first == null || first.equals(result.host())
         ? diff
         : List.of("(the same diff as on " + first + ")");

@@ -58,7 +58,13 @@ public final class EqualResults {
 
   /** Returns the groups in the order of their first host, and forgets them. */
   public List<Group> take() {
-    List<Group> groups = group(waiting.values().stream().flatMap(List::stream));
+    return take(EqualResults::outcome);
+  }
+
+  /** As {@link #take()}, for a report that shows only a part of a result without a problem. */
+  public List<Group> take(Function<TaskResult, Object> shown) {
+    List<Group> groups =
+        groupBy(waiting.values().stream().flatMap(List::stream), result -> key(result, shown));
     waiting.values().forEach(List::clear);
     return groups;
   }
@@ -70,20 +76,25 @@ public final class EqualResults {
 
   /** As {@link #group(Stream)}, for a report that shows a further part of each result. */
   static List<Group> group(Stream<TaskResult> results, Function<TaskResult, Object> part) {
+    return groupBy(
+        results, result -> List.of(key(result, EqualResults::outcome), part.apply(result)));
+  }
+
+  private static List<Group> groupBy(
+      Stream<TaskResult> results, Function<TaskResult, List<Object>> key) {
     // A loop may have equal items, so a host can be in a group several times.
     Map<List<Object>, LinkedHashMap<HostName, TaskResult>> groups = new LinkedHashMap<>();
     results.forEach(
         result ->
             groups
-                .computeIfAbsent(
-                    List.of(key(result), part.apply(result)), _ -> new LinkedHashMap<>())
+                .computeIfAbsent(key.apply(result), _ -> new LinkedHashMap<>())
                 .putIfAbsent(result.host(), result));
     return groups.values().stream()
         .map(equal -> new Group(equal.firstEntry().getValue(), List.copyOf(equal.keySet())))
         .toList();
   }
 
-  private static List<Object> key(TaskResult result) {
+  private static List<Object> key(TaskResult result, Function<TaskResult, Object> shown) {
     return List.of(
         result.play(),
         result.task(),
@@ -95,15 +106,15 @@ public final class EqualResults {
         result.excuse(),
         result
             .problem()
-            .map(problem -> problemKey(result, problem))
-            .orElseGet(
-                () ->
-                    List.of(
-                        result.differences().stream()
-                            .map(TaskResult.PropertyChange::withoutTime)
-                            .toList(),
-                        result.message(),
-                        result.result())));
+            .<Object>map(problem -> problemKey(result, problem))
+            .orElseGet(() -> shown.apply(result)));
+  }
+
+  private static Object outcome(TaskResult result) {
+    return List.of(
+        result.differences().stream().map(TaskResult.PropertyChange::withoutTime).toList(),
+        result.message(),
+        result.result());
   }
 
   private static List<Object> problemKey(TaskResult result, Diagnostic problem) {

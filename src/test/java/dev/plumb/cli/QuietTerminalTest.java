@@ -54,20 +54,20 @@ class QuietTerminalTest {
   }
 
   private int atTerminal(String words) {
-    return plumb(words, true);
+    return plumb(true, words.split(" "));
   }
 
   private int inPipe(String words) {
-    return plumb(words, false);
+    return plumb(false, words.split(" "));
   }
 
-  private int plumb(String words, boolean isTerminal) {
+  private int plumb(boolean isTerminal, String... words) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     int status =
         new Cli(
                 TestEnvironments.of(
                     out, out, isTerminal, Map.of("NO_COLOR", "1"), folder, Optional.empty()))
-            .run(words.split(" "));
+            .run(words);
     output = out.toString(StandardCharsets.UTF_8).replace(folder + "/", "");
     return status;
   }
@@ -78,9 +78,9 @@ class QuietTerminalTest {
 
     assertThat(atTerminal("apply")).as(output).isZero();
     assertThat(output)
-        .contains("content: absent -> file\n", "content:\n", "-older\n", "+newer\n")
+        .contains("content: absent -> file\n", "edit\n      @@ edited\n", "-older\n", "+newer\n")
         .contains("copy/a: new\n", "copy/b: new\n")
-        .doesNotContain("whole", "sha256");
+        .doesNotContain("whole", "sha256", "(before)", "(after)");
 
     assertThat(atTerminal("undo last")).as(output).isZero();
     assertThat(output).contains("state: file -> absent", "+older\n").doesNotContain("whole");
@@ -100,7 +100,8 @@ class QuietTerminalTest {
     play("app1", FILES);
 
     assertThat(inPipe("apply")).as(output).isZero();
-    assertThat(output).contains("+whole one", "+whole five", "content: absent -> sha256:");
+    assertThat(output)
+        .contains("+whole one", "+whole five", "content: absent -> sha256:", "+++ edited (after)");
   }
 
   @Test
@@ -120,6 +121,95 @@ class QuietTerminalTest {
 
     assertThat(atTerminal("check")).as(output).isEqualTo(2);
     assertThat(output).contains("content (drift):\n", "-by hand").doesNotContain("sha256");
+  }
+
+  @Test
+  void namesTheFileAndLineOfEachHunk() {
+    String middle = "same\n".repeat(20);
+    project.write("long", middle + "a\n" + middle + "b\n");
+    project.write("wanted", middle + "A\n" + middle + "B\n");
+    play("app1", "- {copy: {dest: DIR/long, src: DIR/wanted}}");
+
+    assertThat(atTerminal("check")).as(output).isEqualTo(2);
+
+    assertThat(output).containsSubsequence("@@ long, line 18\n", "+A", "@@ long, line 39\n", "+B");
+  }
+
+  @Test
+  void printsNewFilesOfTwoHostsAsOneEntry() {
+    play(
+        "all",
+        "- {name: own, copy: {dest: 'DIR/${inventory_hostname}', content: '${inventory_hostname}'}}");
+
+    assertThat(atTerminal("apply")).as(output).isZero();
+
+    assertThat(output).contains("app1, app2  own\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "${inventory_hostname}, false"})
+  void printsAnEditOnceIfOnlyItsContextDiffers(String port, boolean isSame) {
+    // The two hosts are one machine, so they take turns with the file.
+    project.write(
+        "site.yml",
+        """
+        - hosts: all
+          serial: 1
+          tasks:
+            - shell: printf 'port=1\\nname=${inventory_hostname}\\n' >DIR/shared
+            - lineinfile: {path: DIR/shared, regexp: ^port, line: 'port=PORT'}
+        """
+            .replace("DIR", folder.toString())
+            .replace("PORT", port));
+
+    assertThat(atTerminal("apply")).as(output).isZero();
+
+    assertThat(output.lines().filter(line -> line.contains("+port="))).hasSize(isSame ? 1 : 2);
+    assertThat(output.contains("(the same diff as on app1)")).as(output).isEqualTo(isSame);
+  }
+
+  @Test
+  void quotesTheLineOfAFailedTaskOnlyInAPipe() {
+    play("app1", "- {name: stop, command: 'false'}");
+
+    atTerminal("apply");
+    assertThat(output).contains("site.yml:3:").doesNotContain("3 | ");
+    inPipe("apply");
+    assertThat(output).contains("site.yml:3:", "3 | ");
+  }
+
+  @Test
+  void blamesNoTaskForAnUnreachableHost() {
+    play("all", "- {name: first, ping: }");
+
+    assertThat(atTerminal("check -i 127.0.0.1, -e ansible_port=1")).as(output).isEqualTo(4);
+
+    assertThat(output).contains("Connection refused").doesNotContain("site.yml:");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          true -m; true         # true
+          echo a | cat          # true
+          echo a >/dev/null     # true
+          true && true          # true
+          echo 'a | b; c'       # false
+          echo "a && b"         # false
+          echo a|b              # false
+          echo http://h/?a=1&b  # false
+          echo {} \\; -print    # false
+          echo {} ; -print      # false
+          """)
+  void warnsOfOperatorsInACommandWithoutAShell(String command, boolean warns) {
+    assertThat(plumb(true, "run", "app1", "-a", command)).as(output).isZero();
+    assertThat(output.contains("add: -m shell")).as(output).isEqualTo(warns);
+
+    plumb(false, "run", "app1", "-a", command);
+    assertThat(output).doesNotContain("-m shell");
   }
 
   @Test

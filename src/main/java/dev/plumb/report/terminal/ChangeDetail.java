@@ -4,6 +4,7 @@ import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.TaskResult.PropertyChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,9 +12,9 @@ import java.util.regex.Pattern;
 public enum ChangeDetail {
   /** Everything, in the form that scripts read from a pipe. */
   FULL,
-  /** No digest beside a diff. */
+  /** No digest beside a diff, and one line above each hunk. */
   DIFFS,
-  /** No digest beside a diff, and no lines of a new or deleted file. */
+  /** As {@link #DIFFS}, without the lines of a new or deleted file. */
   EDITS;
 
   private static final String DIGEST = "sha256:";
@@ -26,8 +27,14 @@ public enum ChangeDetail {
   private static final Pattern WHOLE_FILE =
       Pattern.compile("@@ -(?:0,0 \\+1,(?<added>\\d+)|1,(?<removed>\\d+) \\+0,0) @@");
 
-  /** Returns the line that stands above the diff. */
-  String describe(PropertyChange change) {
+  private static final Pattern HUNK = Pattern.compile("@@ -\\d+,\\d+ \\+(\\d+),\\d+ @@");
+
+  /** Returns the line that stands above the diff, unless the diff tells the same. */
+  Optional<String> title(PropertyChange change) {
+    return Optional.of(describe(change)).filter(line -> !line.equals("content:"));
+  }
+
+  private String describe(PropertyChange change) {
     boolean wasDigest = change.before().startsWith(DIGEST);
     boolean isDigest = change.after().startsWith(DIGEST);
     if (this == FULL || change.diff().size() < HEAD_LINES || !(wasDigest || isDigest)) {
@@ -46,10 +53,43 @@ public enum ChangeDetail {
 
   /** Returns the lines of the diff to print. */
   List<String> diff(PropertyChange change) {
-    List<String> diff = change.diff();
-    if (this != EDITS) {
-      return diff;
+    return switch (this) {
+      case FULL -> change.diff();
+      case DIFFS -> withShortHeads(change.diff());
+      case EDITS -> withShortHeads(withoutWholeFiles(change));
+    };
+  }
+
+  /** Returns the part of a printed diff that must be equal for another host to refer to it. */
+  List<String> essence(List<String> diff) {
+    return this == FULL ? diff : diff.stream().filter(line -> !line.startsWith(" ")).toList();
+  }
+
+  /** Replaces the names of a file and the head of each hunk by one line. */
+  private static List<String> withShortHeads(List<String> diff) {
+    List<String> lines = new ArrayList<>();
+    String file = "";
+    for (String line : diff) {
+      Matcher hunk = HUNK.matcher(line);
+      if (!hunk.matches()) {
+        lines.add(line);
+        continue;
+      }
+      Matcher name = FIRST_NAME.matcher(lines.size() < 2 ? "" : lines.get(lines.size() - 2));
+      if (name.matches() && lines.getLast().endsWith(" (after)")) {
+        file = name.group(1);
+        lines.subList(lines.size() - 2, lines.size()).clear();
+      }
+      lines.add(
+          file.isEmpty()
+              ? line
+              : "@@ " + file + (hunk.group(1).matches("[01]") ? "" : ", line " + hunk.group(1)));
     }
+    return lines;
+  }
+
+  private static List<String> withoutWholeFiles(PropertyChange change) {
+    List<String> diff = change.diff();
     if (wholeFileLength(diff, 0) == diff.size()) {
       // Without context, the first entry of a crontab or of a list of keys looks like a whole file.
       return change.before().equals(ABSENT) || change.after().equals(ABSENT) ? List.of() : diff;

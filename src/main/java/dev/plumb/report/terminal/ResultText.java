@@ -44,6 +44,16 @@ final class ResultText {
     return line.replaceAll("(.{1," + width + "})(?:\\s+|$)", "$1\n").stripTrailing();
   }
 
+  /** Returns what is printed of a result without a problem. */
+  static Object visible(TaskResult result, ChangeDetail detail) {
+    return List.of(
+        result.message(),
+        result.lastApplied(),
+        result.differences().stream()
+            .map(change -> List.of(detail.title(change), detail.diff(change)))
+            .toList());
+  }
+
   /** Returns the status in the words of a check or an apply. */
   static String word(TaskResult result, boolean check) {
     return switch (result.status()) {
@@ -93,9 +103,10 @@ final class ResultText {
     List<String> lines = new ArrayList<>();
     for (TaskResult.PropertyChange change :
         shortens ? changes.subList(0, MAX_CHANGES / 2) : changes) {
-      lines.add(detail.describe(change));
+      detail.title(change).ifPresent(lines::add);
+      List<String> diff = detail.diff(change);
       shown
-          .diff(result, detail.diff(change))
+          .diff(result, diff, detail.essence(diff))
           .forEach(line -> lines.add("  " + style.diffLine(line)));
     }
     if (shortens) {

@@ -1,6 +1,7 @@
 package dev.plumb.report.terminal;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
@@ -165,6 +166,10 @@ public final class TerminalReport implements EventSink {
     kinds = verbose ? Optional.empty() : Optional.of(new WarningKinds(printer));
   }
 
+  private boolean isQuiet() {
+    return detail != ChangeDetail.FULL && !verbose;
+  }
+
   private void printWarning(Diagnostic warning) {
     if (kinds.isEmpty() || warning.isError()) {
       print(printer.lines(warning));
@@ -189,7 +194,8 @@ public final class TerminalReport implements EventSink {
   public void flush() {
     FoldedResults creations = new FoldedResults();
     boolean isShort = check && !verbose && !isForReview;
-    for (EqualResults.Group group : results.take()) {
+    for (EqualResults.Group group :
+        isQuiet() ? results.take(each -> ResultText.visible(each, detail)) : results.take()) {
       TaskResult result = group.result();
       if (isShort
           && result.status() == Status.UNKNOWN
@@ -312,10 +318,25 @@ public final class TerminalReport implements EventSink {
     }
     group
         .problem()
+        .map(problem -> isQuiet() ? withoutTask(problem, result) : problem)
         .map(problem -> ResultText.wrapped(problem, screen.columns(), 2))
         .ifPresent(problem -> lines.addAll(printer.lines(problem, screen.columns())));
     print(lines);
     failures.add(group);
+  }
+
+  /** The headline names the task, and a host's trouble has nothing to do with it. */
+  private static Diagnostic withoutTask(Diagnostic problem, TaskResult result) {
+    if (!problem.place().equals(result.place())) {
+      return problem;
+    }
+    boolean isOfHost = result.status() == Status.UNREACHABLE || result.status() == Status.LOCKED;
+    return new Diagnostic(
+        problem.severity(),
+        problem.summary(),
+        isOfHost ? Place.NONE : problem.place().withoutText(),
+        isOfHost ? "" : problem.context(),
+        problem.detail());
   }
 
   private String headline(EqualResults.Group group) {
@@ -359,7 +380,8 @@ public final class TerminalReport implements EventSink {
     if (creationCount > MAX_DETAILED_CREATIONS) {
       lines.add("Tasks without details would create something new; -D shows what.");
     }
-    if (!validations.isEmpty()) {
+    // An apply reports each validation that fails.
+    if (!validations.isEmpty() && (check || !isQuiet())) {
       lines.add(RunSummary.ofValidations(validations));
     }
     lines.add(style.bold(summary(ended)));
