@@ -117,7 +117,7 @@ labelled() {
   ends_with 2 check playbooks/{etcd,docker,calico,images}.yml
   names 'running: no -> yes [(]drift'
   check "each difference is drift" same "$(grep -e ' -> ' "$dir/out" | grep -v '(drift)')" ''
-  check "only node1 lacks dockerd" same "$(grep -B 1 'dockerd is not running' "$dir/out" | grep 'node[02]')" ''
+  check "only node1 lacks dockerd" same "$(grep 'dockerd is not running' "$dir/out" | grep -o 'node[0-9]' | sort -u)" node1
   ends_with 0 apply playbooks/{etcd,docker,calico,jupyter}.yml
 }
 
