@@ -68,6 +68,14 @@ final class AgentIdentity {
         .findFirst();
   }
 
+  /**
+   * Returns the reason to restart an agent that exits because of its file. If the file were only
+   * written, the next round would blame the new flags for the last exit.
+   */
+  static Optional<RollingMember.RestartReason> ifExiting(MesosAgentModule.AgentState found) {
+    return Optional.of(UNKNOWN_PART).filter(_ -> found.hasId() && found.reportedIncompatible());
+  }
+
   /** The policy exists since 1.5. */
   private static boolean isOld(String version) {
     return version.matches("(0\\..*|1\\.[0-4]\\..*)");

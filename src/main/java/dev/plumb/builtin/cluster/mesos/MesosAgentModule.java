@@ -147,6 +147,7 @@ public final class MesosAgentModule
                         daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore))
                 // An agent that exits again and again counts as running in between.
                 .or(() -> newId)
+                .or(() -> AgentIdentity.ifExiting(found))
                 .or(() -> RollingMember.RestartReason.ifHanging(found.hangs()))
             : Optional.empty();
     return new RollingMember<>(

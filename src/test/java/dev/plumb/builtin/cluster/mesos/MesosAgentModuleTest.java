@@ -283,6 +283,35 @@ class MesosAgentModuleTest {
     }
 
     @Test
+    void restartsAnAgentThatExitsAgainAndAgainInTheRoundThatRepairsItsFile() {
+      MesosAgentSpec edited = agents.read(args(1, ", attributes: {rack: '9'}"));
+      AgentState found =
+          new AgentState(daemon("active", edited), Optional.empty(), false, "", true, true, false);
+      agents
+          .scenario()
+          .host("a", args(1, ", attributes: {rack: '1'}"), found)
+          .plan()
+          .needs(
+              """
+              a: /etc/mesos/agent.env: differs -> as declared
+                write /etc/mesos/agent.env
+                  |# Written by plumb.
+                  |MESOS_ATTRIBUTES=rack:1
+                  |MESOS_CONTAINERIZERS=docker,mesos
+                  |MESOS_HOSTNAME=192.0.2.1
+                  |MESOS_IP=192.0.2.1
+                  |MESOS_MASTER=zk://192.0.2.9:2181/mesos
+                  |MESOS_PORT=5051
+                  |MESOS_WORK_DIR=/var/lib/mesos/agent
+              a: the agent: different -> as declared
+                run systemctl stop -- mesos-agent.service
+                run systemctl start -- mesos-agent.service
+              a: serving: no -> yes
+                wait until Mesos is healthy and its metric is 1: 192.0.2.1:5051 "slave/registered":1[^0-9]
+              """);
+    }
+
+    @Test
     void removesTheIdOfAnAgentThatExitsAgainAndAgain() {
       String args = args(1, ", attributes: {rack: '2'}, allow_agent_id_change: true");
       AgentState found =
