@@ -3,6 +3,7 @@ package dev.plumb.diagnostic;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds the lines that git leaves in a file that it could not merge. */
 public final class ConflictMarkers {
@@ -10,7 +11,9 @@ public final class ConflictMarkers {
   public static final String SUMMARY = "Unresolved merge conflict";
 
   private static final String OURS = "<<<<<<< ";
-  private static final List<String> IN_ORDER = List.of(OURS, "=======", ">>>>>>> ");
+  private static final List<Predicate<String>> IN_ORDER =
+      List.of(
+          line -> line.startsWith(OURS), "======="::equals, line -> line.startsWith(">>>>>>> "));
 
   private ConflictMarkers() {}
 
@@ -23,7 +26,7 @@ public final class ConflictMarkers {
     int first = 0;
     Iterator<String> lines = text.lines().iterator();
     for (int number = 1; lines.hasNext(); number++) {
-      if (!lines.next().startsWith(IN_ORDER.get(seen))) {
+      if (!IN_ORDER.get(seen).test(lines.next())) {
         continue;
       }
       first = seen == 0 ? number : first;
@@ -32,7 +35,7 @@ public final class ConflictMarkers {
             Diagnostic.warning(
                 SUMMARY,
                 Place.of(SourceText.hidden(file, ""), first, 1),
-                "Lines %d to %d have git's markers and both sides of a conflict, and the host gets them. Resolve the conflict."
+                "Lines %d to %d have git's markers and both sides of a conflict. Resolve it. If the text is intended, see conflict-markers in docs/reference/lint.md."
                     .formatted(first, number)));
       }
     }

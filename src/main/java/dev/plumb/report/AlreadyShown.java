@@ -11,19 +11,24 @@ import java.util.Map;
 public final class AlreadyShown {
 
   private final Map<List<String>, HostName> diffs = new HashMap<>();
+  private final Map<List<String>, HostName> edits = new HashMap<>();
   private List<String> lastApplied = List.of();
 
   /** Returns the diff of a change, or a line that names the host for which it stands above. */
   public List<String> diff(TaskResult result, List<String> diff) {
-    return diff(result, diff, diff);
-  }
-
-  /** As {@link #diff(TaskResult, List)}, for diffs that count as the same if a part of them is. */
-  public List<String> diff(TaskResult result, List<String> diff, List<String> part) {
-    HostName first = diff.isEmpty() ? null : diffs.putIfAbsent(part, result.host());
+    HostName first = diff.isEmpty() ? null : diffs.putIfAbsent(diff, result.host());
     return first == null || first.equals(result.host())
         ? diff
         : List.of("(the same diff as on " + first + ")");
+  }
+
+  /** As {@link #diff}, also for a diff that differs only in its unchanged lines. */
+  public List<String> edit(TaskResult result, List<String> diff) {
+    List<String> edit = diff.stream().filter(line -> !line.startsWith(" ")).toList();
+    HostName first = edit.isEmpty() ? null : edits.putIfAbsent(edit, result.host());
+    return first == null || first.equals(result.host()) || diffs.containsKey(diff)
+        ? diff(result, diff)
+        : List.of("(the same edit as on " + first + ", but between other lines)");
   }
 
   /** Returns who last applied what differs, unless the previous such lines say the same. */

@@ -21,6 +21,7 @@ class MergeConflictTest {
       "token=first-line\n<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> other\n";
 
   @TempDir private Path folder;
+  private String arguments = "";
   private String output = "";
 
   private int plumb(String words, String module, String text) {
@@ -28,8 +29,8 @@ class MergeConflictTest {
     project.write("source", text);
     project.write(
         "site.yml",
-        "- hosts: all\n  connection: local\n  tasks:\n    - %s: {src: %s, dest: %s, mode: '0644'}\n"
-            .formatted(module, folder.resolve("source"), folder.resolve("result")));
+        "- hosts: all\n  connection: local\n  tasks:\n    - %s: {src: %s, dest: %s, mode: '0644'%s}\n"
+            .formatted(module, folder.resolve("source"), folder.resolve("result"), arguments));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     int status =
         new Cli(TestEnvironments.of(out, out, false, Map.of(), folder, Optional.empty()))
@@ -55,9 +56,21 @@ class MergeConflictTest {
   }
 
   @Test
-  void failsAStrictLint() {
-    assertThat(plumb("lint --strict", "template", CONFLICT)).as(output).isEqualTo(5);
+  void failsLintOnlyOnRequest() {
+    assertThat(plumb("lint --strict", "template", CONFLICT)).as(output).isZero();
     assertThat(output).contains("[conflict-markers]");
+    assertThat(plumb("lint --fail-on-rule conflict-markers", "template", CONFLICT)).isEqualTo(5);
+  }
+
+  @Test
+  void writesIntendedMarkersWithoutAWarning() {
+    plumb("apply", "template", CONFLICT.replace("\n<", "\n${\"<\"}"));
+    assertThat(output).doesNotContain("Warning");
+    assertThat(folder.resolve("result")).hasContent(CONFLICT);
+
+    arguments = ", decrypt: false";
+    assertThat(plumb("check", "copy", CONFLICT)).as(output).isZero();
+    assertThat(output).doesNotContain("Warning");
   }
 
   @Test
@@ -74,6 +87,7 @@ class MergeConflictTest {
         "grep '^<<<<<<< ' file\n=======\n>>>>>>> b\n",
         "An example:\n    <<<<<<< HEAD\n    =======\n    >>>>>>> other\n",
         "<<<<<<<<<< Welcome\n==========\n>>>>>>>>>> \n",
+        "<<<<<<< WARNING >>>>>>>\n==============\n>>>>>>> call ops <<<<<<<\n",
         ">>>>>>> in\n=======\n<<<<<<< out\n",
         "<<<<<<< request\ntext\n>>>>>>> response\n"
       })

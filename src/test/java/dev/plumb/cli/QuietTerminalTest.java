@@ -132,7 +132,8 @@ class QuietTerminalTest {
 
     assertThat(atTerminal("check")).as(output).isEqualTo(2);
 
-    assertThat(output).containsSubsequence("@@ long, line 18\n", "+A", "@@ long, line 39\n", "+B");
+    assertThat(output)
+        .containsSubsequence("@@ long, from line 18\n", "+A", "@@ long, from line 39\n", "+B");
   }
 
   @Test
@@ -165,7 +166,12 @@ class QuietTerminalTest {
     assertThat(atTerminal("apply")).as(output).isZero();
 
     assertThat(output.lines().filter(line -> line.contains("+port="))).hasSize(isSame ? 1 : 2);
-    assertThat(output.contains("(the same diff as on app1)")).as(output).isEqualTo(isSame);
+    assertThat(output.contains("the same edit as on app1, but between other lines"))
+        .as(output)
+        .isEqualTo(isSame);
+
+    atTerminal("apply -D");
+    assertThat(output).contains(" name=app1\n", " name=app2\n").doesNotContain("the same");
   }
 
   @Test
@@ -179,12 +185,18 @@ class QuietTerminalTest {
   }
 
   @Test
-  void blamesNoTaskForAnUnreachableHost() {
+  void namesTheTaskOnlyForAnUnreachableDelegate() {
     play("all", "- {name: first, ping: }");
 
     assertThat(atTerminal("check -i 127.0.0.1, -e ansible_port=1")).as(output).isEqualTo(4);
 
     assertThat(output).contains("Connection refused").doesNotContain("site.yml:");
+
+    play(
+        "app1",
+        "- {ping: , delegate_to: 127.0.0.1, vars: {ansible_connection: ssh, ansible_port: 1}}");
+    assertThat(atTerminal("check")).as(output).isEqualTo(4);
+    assertThat(output).contains("site.yml:3:");
   }
 
   @ParameterizedTest

@@ -14,7 +14,7 @@ public enum ChangeDetail {
   FULL,
   /** No digest beside a diff, and one line above each hunk. */
   DIFFS,
-  /** As {@link #DIFFS}, without the lines of a new or deleted file. */
+  /** As {@link #DIFFS}, without the lines of a new or deleted file, or of a repeated edit. */
   EDITS;
 
   private static final String DIGEST = "sha256:";
@@ -60,11 +60,6 @@ public enum ChangeDetail {
     };
   }
 
-  /** Returns the part of a printed diff that must be equal for another host to refer to it. */
-  List<String> essence(List<String> diff) {
-    return this == FULL ? diff : diff.stream().filter(line -> !line.startsWith(" ")).toList();
-  }
-
   /** Replaces the names of a file and the head of each hunk by one line. */
   private static List<String> withShortHeads(List<String> diff) {
     List<String> lines = new ArrayList<>();
@@ -83,7 +78,9 @@ public enum ChangeDetail {
       lines.add(
           file.isEmpty()
               ? line
-              : "@@ " + file + (hunk.group(1).matches("[01]") ? "" : ", line " + hunk.group(1)));
+              : "@@ "
+                  + file
+                  + (hunk.group(1).matches("[01]") ? "" : ", from line " + hunk.group(1)));
     }
     return lines;
   }

@@ -105,8 +105,7 @@ final class ResultText {
         shortens ? changes.subList(0, MAX_CHANGES / 2) : changes) {
       detail.title(change).ifPresent(lines::add);
       List<String> diff = detail.diff(change);
-      shown
-          .diff(result, diff, detail.essence(diff))
+      (detail == ChangeDetail.EDITS && !all ? shown.edit(result, diff) : shown.diff(result, diff))
           .forEach(line -> lines.add("  " + style.diffLine(line)));
     }
     if (shortens) {

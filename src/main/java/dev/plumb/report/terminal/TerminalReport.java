@@ -325,12 +325,16 @@ public final class TerminalReport implements EventSink {
     failures.add(group);
   }
 
-  /** The headline names the task, and a host's trouble has nothing to do with it. */
+  /**
+   * The headline names the task, which causes a host's trouble only by its choice of a delegate.
+   */
   private static Diagnostic withoutTask(Diagnostic problem, TaskResult result) {
     if (!problem.place().equals(result.place())) {
       return problem;
     }
-    boolean isOfHost = result.status() == Status.UNREACHABLE || result.status() == Status.LOCKED;
+    boolean isOfHost =
+        (result.status() == Status.UNREACHABLE || result.status() == Status.LOCKED)
+            && result.scope().delegate().isEmpty();
     return new Diagnostic(
         problem.severity(),
         problem.summary(),

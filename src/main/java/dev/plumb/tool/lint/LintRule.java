@@ -73,7 +73,6 @@ public enum LintRule {
   public boolean isStrict() {
     return switch (this) {
       case COMMAND_INSTEAD_OF_MODULE,
-          CONFLICT_MARKERS,
           CRLF_TEMPLATE,
           DECIMAL_MODE,
           DEFAULT_IN_CONDITION,
