@@ -20,8 +20,9 @@ drift() {
     calicoctl "delete ipPool $pool"
   drifts "the leading master was stopped" "$leader" running no yes 'run the masters' \
     on "$leader" systemctl stop mesos-master
+  # Without the reset, the unit would sometimes be reported as failed.
   drifts "the scheduler was killed" node0 running no yes 'run the scheduler' \
-    on node0 'systemctl kill -s KILL mesos-scheduler; systemctl stop mesos-scheduler'
+    on node0 'systemctl kill -s KILL mesos-scheduler; systemctl stop mesos-scheduler; systemctl reset-failed'
   drifts "a route of the proxy was deleted" node0 'route /' '' '' 'declare the routes' \
     route_is_deleted node0
   drift_is_repaired playbooks/{calico,mesos,proxy,jupyter}.yml
