@@ -31,8 +31,9 @@ bad_settings() {
   if [[ $stack == mesos ]]; then
     taken_back etcd etcd '{etcd_settings: {ETCD_HEARTBEAT_INTERVAL: "5000"}}' 'should be at least as 5 times'
     taken_back zookeeper zookeeper '{zookeeper_settings: {tickTime: 2s}}' 'NumberFormatException'
-    taken_back mesos-master mesos '{mesos_master_flags: {credentials: /etc/mesos/missing}}' 'Failed to read credentials file'
-    taken_back mesos-agent mesos '{mesos_agent_flags: {credential: /etc/mesos/missing}}' 'Failed to read credential'
+    # The word credentials is masked, because a file with no_log has it.
+    taken_back mesos-master mesos '{mesos_master_flags: {credentials: /etc/mesos/missing}}' 'Failed to read .*/etc/mesos/missing'
+    taken_back mesos-agent mesos '{mesos_agent_flags: {credential: /etc/mesos/missing}}' 'Failed to read .*/etc/mesos/missing'
     # An earlier task writes the unit on all hosts. The second run must end as the first.
     taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
     taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
