@@ -302,6 +302,68 @@ class MesosMasterModuleTest {
       return new MasterState(found.daemon(), Optional.of(flags), found.metrics(), true, false);
     }
 
+    /** A master that runs with these arguments, and answers nobody at its declared address. */
+    private MasterState silent(String args) {
+      return new MasterState(
+          daemon("active", masters.read(args)), Optional.empty(), Map.of(), true, false);
+    }
+
+    @Test
+    void repairsAMasterAtItsFormerAddressBeforeItRestartsTheOthers() {
+      String other = ", cluster: x";
+      masters
+          .scenario()
+          .host("a", args(1, 3, other), runs(args(1), false, 2))
+          .host("b", args(2, 3, other), silent(args(3)))
+          .host("c", args(3, 3, other), runs(args(3, 3, other), true, 2))
+          .plan()
+          .leadsTo(
+              """
+              b: /etc/mesos/master.env: differs -> as declared
+                write /etc/mesos/master.env
+                  |# Written by plumb.
+                  |MESOS_CLUSTER=x
+                  |MESOS_HOSTNAME=192.0.2.2
+                  |MESOS_IP=192.0.2.2
+                  |MESOS_PORT=5050
+                  |MESOS_QUORUM=2
+                  |MESOS_WORK_DIR=/var/lib/mesos/master
+                  |MESOS_ZK=zk://192.0.2.1:2181/mesos
+              b: settings: different -> as declared
+                run systemctl stop -- mesos-master.service
+                run systemctl start -- mesos-master.service
+              b: serving: no -> yes
+                wait until Mesos is healthy and its metric is 1: 192.0.2.2:5050 "registrar/log/recovered":1[^0-9]
+              then
+              a: /etc/mesos/master.env: differs -> as declared
+                write /etc/mesos/master.env
+                  |# Written by plumb.
+                  |MESOS_CLUSTER=x
+                  |MESOS_HOSTNAME=192.0.2.1
+                  |MESOS_IP=192.0.2.1
+                  |MESOS_PORT=5050
+                  |MESOS_QUORUM=2
+                  |MESOS_WORK_DIR=/var/lib/mesos/master
+                  |MESOS_ZK=zk://192.0.2.1:2181/mesos
+              a: cluster: not set -> x
+                run systemctl restart -- mesos-master.service
+                wait until Mesos is healthy and its metric is 1: 192.0.2.1:5050 "registrar/log/recovered":1[^0-9]
+              then
+              in sync
+              """);
+    }
+
+    @Test
+    void refusesARestartWhileAMasterWithItsDeclaredFileDoesNotServe() {
+      masters
+          .scenario()
+          .host("a", args(1, 3, ", cluster: x"), runs(args(1), false, 2))
+          .host("b", args(2), silent(args(2)))
+          .host("c", args(3), runs(args(3), true, 2))
+          .plan()
+          .isRefused("Restart would end the service");
+    }
+
     @Test
     void refusesARestartWhileAnotherMasterIsDown() {
       masters
