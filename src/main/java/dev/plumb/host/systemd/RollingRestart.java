@@ -79,12 +79,6 @@ public record RollingRestart<T>(
     long others =
         members.stream().filter(m -> !m.host().equals(member.host()) && m.healthy()).count();
     if (others < quorum) {
-      // A daemon that answers nobody, as at a former address, cannot report that it is outdated.
-      List<RollingMember<T>> misconfigured =
-          members.stream().filter(m -> !m.healthy() && !m.writes().isEmpty()).toList();
-      if (!misconfigured.isEmpty()) {
-        return bringUp(misconfigured);
-      }
       return ClusterPlan.refused(
           "Restart would end the service",
           """
@@ -167,12 +161,7 @@ public record RollingRestart<T>(
   }
 
   private static <T> Change restartChange(RollingMember<T> member, List<Step> steps) {
-    RollingMember.RestartReason due =
-        member
-            .restart()
-            .orElse(
-                new RollingMember.RestartReason(
-                    "settings", "different", RollingMember.AS_DECLARED));
+    RollingMember.RestartReason due = member.restart().orElseThrow();
     Change change =
         Change.of(due.property(), due.before(), due.after(), steps.toArray(Step[]::new));
     if (due.property().equals(RollingMember.UP_TO_DATE)) {

@@ -149,6 +149,11 @@ public final class MesosAgentModule
                 .or(() -> newId)
                 .or(() -> AgentIdentity.ifExiting(found))
                 .or(() -> RollingMember.RestartReason.ifHanging(found.hangs()))
+                .or(
+                    () ->
+                        spec.desiredFlags()
+                            .firstDifferenceInFile(daemon.text(spec.settingsFile()))
+                            .filter(_ -> found.flags().isEmpty()))
             : Optional.empty();
     return new RollingMember<>(
         host,

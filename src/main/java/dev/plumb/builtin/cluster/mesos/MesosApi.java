@@ -32,9 +32,8 @@ record MesosApi(String address, Optional<RemotePath> loginFile) {
       """;
 
   // $1: address, $2: pattern, $3: login file, if any. Slashes in JSON may be escaped.
-  private static final String IS_SERVING =
+  private static final String HAS_METRIC =
       """
-      # Mesos is healthy and its metric is 1:
       curl -qgfsS --max-time 5 "http://$1/health" >/dev/null &&
         cat -- "${3-}" 2>/dev/null | curl -qgfsS --config - --max-time 5 "http://$1/metrics/snapshot" |
         tr -d '\\\\ ' | grep -Eq "$2"
@@ -120,11 +119,21 @@ record MesosApi(String address, Optional<RemotePath> loginFile) {
 
   /** Waits until Mesos is healthy and the metric is 1. */
   Step.Await awaitServing(String metric, Duration timeout) {
-    String pattern = "\"" + metric + "\":1[^0-9]";
+    return await("Mesos is healthy and its metric is 1", metric, "1", timeout);
+  }
+
+  /**
+   * Waits until Mesos is healthy and the metric matches.
+   *
+   * @param whole an extended regular expression for the digits before the point
+   */
+  Step.Await await(String question, String metric, String whole, Duration timeout) {
+    String script = "# " + question + ":\n" + HAS_METRIC;
+    String pattern = "\"" + metric + "\":" + whole + "[^0-9]";
     return new Step.Await(
         loginFile
-            .map(file -> Command.shell(IS_SERVING, address, pattern, file.value()))
-            .orElseGet(() -> Command.shell(IS_SERVING, address, pattern)),
+            .map(file -> Command.shell(script, address, pattern, file.value()))
+            .orElseGet(() -> Command.shell(script, address, pattern)),
         timeout,
         Duration.ofSeconds(1));
   }

@@ -91,6 +91,14 @@ record MesosFlags(Map<String, String> values) {
   }
 
   /**
+   * Returns the first flag that differs in the file. A daemon that does not answer at its declared
+   * address, because it listens at a former one, shows its flags nowhere else.
+   */
+  Optional<RollingMember.RestartReason> firstDifferenceInFile(String before) {
+    return firstDifference(parse(before), before);
+  }
+
+  /**
    * Returns the files that make a running daemon outdated when they are newer. The file of the
    * flags is one of them if only the file shows whether a flag is in effect.
    */

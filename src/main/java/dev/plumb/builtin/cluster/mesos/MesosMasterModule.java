@@ -12,6 +12,7 @@ import dev.plumb.host.systemd.RollingRestart;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.RunsDaemon;
+import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
@@ -30,6 +31,11 @@ public final class MesosMasterModule
   private static final String RECOVERED = "registrar/log/recovered";
   private static final String ENSEMBLE = "registrar/log/ensemble_size";
   private static final String ELECTED = "master/elected";
+  private static final String UPTIME = "master/uptime_secs";
+
+  // Three times the default of zk_session_timeout, and the pattern of this or more.
+  private static final int SESSION_END_SECONDS = 30;
+  private static final String AFTER_SESSION_END = "([3-9]|[0-9]{2,})[0-9]";
 
   /**
    * The state of a master.
@@ -47,6 +53,10 @@ public final class MesosMasterModule
 
     boolean isPositive(String metric) {
       return metrics.getOrDefault(metric, BigDecimal.ZERO).signum() > 0;
+    }
+
+    boolean serves() {
+      return flags.isPresent() && isPositive(RECOVERED);
     }
 
     /** Returns the quorum in effect, or else the one in its file. */
@@ -99,6 +109,7 @@ public final class MesosMasterModule
     int before = 0;
     int masters = 0;
     boolean founding = true;
+    long serving = states.values().stream().filter(MasterState::serves).count();
     for (Map.Entry<HostName, MasterState> one : new TreeMap<>(states).entrySet()) {
       HostName host = one.getKey();
       MasterState found = one.getValue();
@@ -106,14 +117,18 @@ public final class MesosMasterModule
       if (!found.daemon().exists()) {
         return new ClusterPlan.Blocked<>(MissingUnit.unit(spec.unit(), host), true);
       }
-      Optional<Diagnostic> risk = refusalFor(host, spec, found);
+      Optional<Diagnostic> risk = registryLoss(host, spec, found);
       if (risk.isPresent()) {
         return new ClusterPlan.Refused<>(risk.get());
       }
-      members.add(member(host, spec, found));
+      Optional<Diagnostic> surplus = surplus(host, spec, found);
+      if (surplus.isPresent()) {
+        return waitOrRefuse(surplus.get(), specs, states);
+      }
       masters = spec.masters().size();
       founding &= !found.hasLog() || losesRegistry(spec, found);
       needed = Math.min(spec.majority(), masters - 1);
+      members.add(member(host, spec, found, serving >= needed));
       int quorum = found.quorum(spec);
       if (found.daemon().running() && quorum > 1 && quorum < spec.majority()) {
         before = quorum;
@@ -162,8 +177,34 @@ public final class MesosMasterModule
     return new RollingRestart<>("Mesos master", before, running, states).plan();
   }
 
+  /** ZooKeeper lists the former address of a restarted master until its session has expired. */
+  private static ClusterPlan<MasterState> waitOrRefuse(
+      Diagnostic surplus, Map<HostName, MesosMasterSpec> specs, Map<HostName, MasterState> states) {
+    for (Map.Entry<HostName, MasterState> one : new TreeMap<>(states).entrySet()) {
+      BigDecimal uptime = one.getValue().metrics().get(UPTIME);
+      if (uptime != null && uptime.intValue() < SESSION_END_SECONDS) {
+        MesosMasterSpec spec = requireNonNull(specs.get(one.getKey()));
+        Step.Await expiry =
+            spec.api()
+                .await(
+                    "the master has run for " + SESSION_END_SECONDS + " s",
+                    UPTIME,
+                    AFTER_SESSION_END,
+                    spec.patience().plusSeconds(SESSION_END_SECONDS));
+        return new ClusterPlan.Waiting<>(one.getKey(), expiry, surplus);
+      }
+    }
+    return new ClusterPlan.Refused<>(surplus);
+  }
+
+  /**
+   * Returns a host's master with the reason for its restart.
+   *
+   * @param quorate whether enough masters serve. One without an answer may still serve at another
+   *     address, so it is not restarted for its file otherwise
+   */
   private static RollingMember<MasterState> member(
-      HostName host, MesosMasterSpec spec, MasterState found) {
+      HostName host, MesosMasterSpec spec, MasterState found, boolean quorate) {
     ServiceState daemon = found.daemon();
     Map<RemotePath, String> texts = Map.of(spec.settingsFile(), spec.desiredFlags().text());
     boolean logGoes = losesRegistry(spec, found);
@@ -179,7 +220,12 @@ public final class MesosMasterModule
                 .or(
                     () ->
                         daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore))
-                .or(() -> RollingMember.RestartReason.ifHanging(found.hangs()));
+                .or(() -> RollingMember.RestartReason.ifHanging(found.hangs()))
+                .or(
+                    () ->
+                        spec.desiredFlags()
+                            .firstDifferenceInFile(daemon.text(spec.settingsFile()))
+                            .filter(_ -> quorate && found.flags().isEmpty()));
     Map<String, BigDecimal> served = new TreeMap<>(found.metrics());
     served.put(RECOVERED, BigDecimal.ONE);
     served.put(ELECTED, BigDecimal.ZERO);
@@ -191,7 +237,7 @@ public final class MesosMasterModule
         daemon.fileChanges(texts),
         due,
         // A master that will lose its log does not count for the quorum.
-        found.flags().isPresent() && found.isPositive(RECOVERED) && !logGoes,
+        found.serves() && !logGoes,
         found.isPositive(ELECTED),
         logGoes ? List.of(FileCommands.remove(log(spec), true)) : List.of(),
         spec.api().awaitServing(RECOVERED, spec.patience()),
@@ -220,7 +266,7 @@ public final class MesosMasterModule
     return found.hasLog() && found.quorum(spec) == 1 && spec.majority() > 1;
   }
 
-  private static Optional<Diagnostic> refusalFor(
+  private static Optional<Diagnostic> registryLoss(
       HostName host, MesosMasterSpec spec, MasterState found) {
     if (losesRegistry(spec, found) && !spec.allowRegistryLoss()) {
       return Optional.of(
@@ -234,6 +280,11 @@ public final class MesosMasterModule
               """
                   .formatted(host, spec.masters().size(), spec.majority())));
     }
+    return Optional.empty();
+  }
+
+  private static Optional<Diagnostic> surplus(
+      HostName host, MesosMasterSpec spec, MasterState found) {
     int ensemble = found.metrics().getOrDefault(ENSEMBLE, BigDecimal.ZERO).intValue();
     if (ensemble > spec.masters().size()) {
       return Optional.of(

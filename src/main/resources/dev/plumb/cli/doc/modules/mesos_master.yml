@@ -2,7 +2,7 @@ notes:
   - >-
     Masters that are stopped or do not serve are started together. Serving ones restart only while the others keep the quorum. All flags are in one environment file, and are compared with those that the master reports: repairing only the file restarts nothing.
   - >-
-    The log of a single master cannot be migrated, so growing from one master needs `allow_registry_loss`. From three to five, the three get the larger quorum before the new ones start. More masters in the ensemble than declared are refused.
+    The log of a single master cannot be migrated, so growing from one master needs `allow_registry_loss`. From three to five, the three get the larger quorum before the new ones start. More masters in the ensemble than declared are refused. If a master has just started, the task first waits up to 30 seconds, because ZooKeeper can still list its former address.
   - >-
     Mesos creates its log only with an odd number of masters, so `allow_even` cannot start a new cluster: start three, then change to two or four. One of two masters cannot be replaced. Both cases are refused.
   - If a master fails with new files, plumb [restores the former ones](../reference/cluster-reference.md#a-setting-that-stops-a-daemon).

@@ -90,6 +90,20 @@ class MesosAgentModuleTest {
   class Planning {
 
     @Test
+    void restartsAnAgentThatListensAtItsFormerAddress() {
+      String name = ", hostname: agent.example";
+      ServiceState daemon = daemon("active", agents.read(args(3, name)));
+      agents
+          .scenario()
+          .host(
+              "a",
+              args(1, name),
+              new AgentState(daemon, Optional.empty(), false, "", true, false, false))
+          .plan()
+          .describes("ip: 192.0.2.3 -> 192.0.2.1");
+    }
+
+    @Test
     void startsAnAgentAndWaitsUntilItIsRegistered() {
       agents
           .scenario()

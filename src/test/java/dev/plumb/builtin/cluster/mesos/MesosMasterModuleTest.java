@@ -3,6 +3,7 @@ package dev.plumb.builtin.cluster.mesos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.cluster.mesos.MesosMasterModule.MasterState;
+import dev.plumb.change.ClusterPlan;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.host.text.JsonView;
@@ -329,7 +330,7 @@ class MesosMasterModuleTest {
                   |MESOS_QUORUM=2
                   |MESOS_WORK_DIR=/var/lib/mesos/master
                   |MESOS_ZK=zk://192.0.2.1:2181/mesos
-              b: settings: different -> as declared
+              b: cluster: not set -> x
                 run systemctl stop -- mesos-master.service
                 run systemctl start -- mesos-master.service
               b: serving: no -> yes
@@ -351,6 +352,76 @@ class MesosMasterModuleTest {
               then
               in sync
               """);
+    }
+
+    @Test
+    void restartsAMasterAtItsFormerAddressWhileTheOthersAreInSync() {
+      masters
+          .scenario()
+          .host("a", args(1), runs(args(1), false, 2))
+          .host("b", args(2), silent(args(3)))
+          .host("c", args(3), runs(args(3), true, 2))
+          .plan()
+          .describes("hostname: 192.0.2.3 -> 192.0.2.2");
+    }
+
+    @Test
+    void doesNotStopAllMastersAtOnceForAnAddressAtWhichNoneAnswers() {
+      String port = ", port: 5060";
+      var first =
+          masters
+              .scenario()
+              .host("a", args(1, 3, port), silent(args(1)))
+              .host("b", args(2, 3, port), silent(args(2)))
+              .host("c", args(3, 3, port), silent(args(3)))
+              .plan()
+              .rounds()
+              .getFirst();
+
+      assertThat(((ClusterPlan.Needed<MasterState>) first).changes())
+          .extracting(each -> each.change().property())
+          .containsOnly("/etc/mesos/master.env");
+    }
+
+    private MasterState runsSince(int seconds, String args, int ensemble) {
+      MasterState found = runs(args, false, ensemble);
+      Map<String, BigDecimal> metrics = new HashMap<>(found.metrics());
+      metrics.put("master/uptime_secs", BigDecimal.valueOf(seconds));
+      return new MasterState(found.daemon(), found.flags(), metrics, true, false);
+    }
+
+    @Test
+    void waitsWhileTheFormerAddressOfAMasterCanStillBeRegistered() {
+      masters
+          .scenario()
+          .host("a", args(1), runsSince(500, args(1), 4))
+          .host("b", args(2), runsSince(29, args(2), 4))
+          .host("c", args(3), runsSince(500, args(3), 4))
+          .plan()
+          .waits(
+              "b: wait until the master has run for 30 s: 192.0.2.2:5050"
+                  + " \"master/uptime_secs\":([3-9]|[0-9]{2,})[0-9][^0-9]");
+    }
+
+    @Test
+    void refusesAnotherMasterThatIsStillThereAfterThat() {
+      masters
+          .scenario()
+          .host("a", args(1), runsSince(500, args(1), 4))
+          .host("b", args(2), runsSince(30, args(2), 4))
+          .plan()
+          .isRefused("More masters run than are declared");
+    }
+
+    @Test
+    void doesNotWaitForANewMasterWhenAllAreDeclared() {
+      masters
+          .scenario()
+          .host("a", args(1), runsSince(1, args(1), 3))
+          .host("b", args(2), runsSince(1, args(2), 3))
+          .host("c", args(3), runsSince(1, args(3), 3))
+          .plan()
+          .isInSync();
     }
 
     @Test
