@@ -132,11 +132,13 @@ notebook_is_killed() {
     find_notebook && on "$host" 'docker kill $(docker ps -q --filter volume=/run/secrets/jupyter-token)'
 }
 
-# Docker does not remove a network while a container uses it.
+# Docker does not remove a network while it counts an endpoint, on any host.
 network_is_removed() {
-  on node0 systemctl stop mesos-scheduler &&
-    each_host on 'docker ps -q --filter name=^mesos- | xargs -r docker rm -f' &&
-    on node0 'docker network rm calico && systemctl start mesos-scheduler'
+  on node0 systemctl stop mesos-scheduler && patience=60 eventually network_is_emptied && on node0 systemctl start mesos-scheduler
+}
+
+network_is_emptied() {
+  each_host on 'docker ps -q --filter name=^mesos- | xargs -r docker rm -f' && on node0 docker network rm calico
 }
 
 attribute_is_changed() {
