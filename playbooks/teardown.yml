@@ -5,8 +5,8 @@
 #
 # What stays:
 # - the notebook's files, unless you pass -e teardown_notebooks=true;
-# - packages that other programs may use: curl, gpg, iptables, libsasl2-modules, logrotate, openssh-client, openssl, python3, rsync and
-#   socat. With -e teardown_autoremove=false, automatically installed packages stay too;
+# - packages that other programs may use: curl, gpg, iptables, libsasl2-modules, logrotate, openssh-client, openssl, python3, rsync,
+#   socat and zstd. With -e teardown_autoremove=false, automatically installed packages stay too;
 # - your packet filters and links;
 # - the backups in /var/backups, their password in /etc/plumb-backup, and the time of the last one in /var/lib/plumb-cluster;
 # - the journal, and plumb's record in /var/lib/plumb. With keep_undo, that has copies of removed files, secrets included.

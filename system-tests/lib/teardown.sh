@@ -3,7 +3,7 @@
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
 # As the head of playbooks/teardown.yml lists them.
-readonly kept_packages=(curl gpg iptables libsasl2-modules logrotate openssh-client openssl python3 rsync socat)
+readonly kept_packages=(curl gpg iptables libsasl2-modules logrotate openssh-client openssl python3 rsync socat zstd)
 
 # What else stays: the records of dpkg, apt and ucf; backups by the tools for users; directories that containerd and npm make for
 # others to use; docker's data directory, which the lab mounts, with the mode that docker gave it; plumb's own empty directories and list.
@@ -26,7 +26,7 @@ only_backups_stay() {
 
 is_gone() {
   # The record of what was applied stays. With it, a check labels changes, and predicts some that are unknown on a new host.
-  each_host on rm -f /var/lib/plumb/{applied,managed}
+  each_host on rm -rf /var/lib/plumb/{applied,managed,downloads}
   note_state after
   teardown
   check "a second teardown changes nothing" report nothing_to_do
