@@ -140,10 +140,10 @@ backups() {
 }
 
 felix() {
+  local kill='grep -lsx calico-felix /proc/[0-9]*/comm | cut -d/ -f3 | xargs -r kill -KILL'
   enter
-  # shellcheck disable=SC2016 # for the host's shell
-  on node1 systemd-run --quiet --collect --unit=crash-felix \
-    "sh -c 'while sleep 4; do grep -lsx calico-felix /proc/[0-9]*/comm | cut -d/ -f3 | xargs -r kill -KILL; done'"
+  # The first crash must precede the run, which accepts an old Felix at once.
+  on node1 "$kill; systemd-run --quiet --collect --unit=crash-felix sh -c 'while sleep 4; do $kill; done'"
   plumb_ends 3 apply playbooks/verify.yml
   names "Felix has ended twice"
   on node1 systemctl stop crash-felix
