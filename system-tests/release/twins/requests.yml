@@ -83,5 +83,5 @@ broken:
 # After these broken ones, each service answers what tests/verify.yml asks.
 unseen:
   - misspell a condition, so that the records are never written
-  - make the directory of a socket under /var/run in a protected unit
+  - forget a comma  # lighttpd 1.4.69 drops the second module
   - call a script that fails at night
