@@ -61,8 +61,9 @@ state() {
   set -- "$1" /etc /home /opt/cut-* /srv/cut /root/.ssh /tmp /var/tmp /dev/shm /var/spool/cron /usr/sbin/policy-rc.d* /run/plumb-mount
   random=$1
   shift
+  # A service such as timedated exits when it is idle, and its private /tmp goes with it.
   list() {
-    find "$@" 2>/dev/null | grep -Ev '/etc/[a-z]*-( |$)|/[.]git/|/__pycache__|/etc/ssl/certs/|/dev/shm/PostgreSQL'
+    find "$@" 2>/dev/null | grep -Ev '/etc/[a-z]*-( |$)|/[.]git/|/__pycache__|/etc/ssl/certs/|/dev/shm/PostgreSQL|/tmp/systemd-private-[^/]*-systemd-'
   }
   list "$@" -printf '%p %y %m %u:%g %l\n' | sort
   list "$@" -type f | grep -Ev "$random" | sort | xargs -d '\n' cksum
