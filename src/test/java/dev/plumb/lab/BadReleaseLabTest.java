@@ -166,7 +166,8 @@ class BadReleaseLabTest {
         """;
 
     for (String file : List.of("errors/closed.http", "haproxy.cfg")) {
-      output("node0", "systemctl restart haproxy");
+      // systemd refuses the sixth start within ten seconds.
+      output("node0", "systemctl reset-failed haproxy; systemctl restart haproxy");
       assertThat(apply(0, "node0", tasks.replace("FILE", file))).contains("Site may not work");
     }
   }

@@ -102,10 +102,11 @@ class DockerLabTest {
     Ran ran = docker("apply", "{\"docker_cluster_store\": \"" + store + "\"}");
 
     assertThat(ran.endedWith(3).out())
-        .contains("dockerd answers and is connected to its store " + store)
+        .contains("docker.service does not work with its new files")
+        .contains(address("node0") + ":9: connect: connection refused")
         .contains("it failed on node0");
     assertThat(pids().subList(1, 3)).isEqualTo(pids.subList(1, 3));
-    assertThat(output("node1", "cat /etc/docker/daemon.json")).doesNotContain(":9\"");
+    assertThat(each("cat /etc/docker/daemon.json")).noneMatch(text -> text.contains(":9\""));
   }
 
   @Test
@@ -119,7 +120,10 @@ class DockerLabTest {
             + STRANGER);
     String before = files();
 
-    Ran ran = docker("apply", "{\"docker_settings\": {\"log-level\": \"debug\"}}");
+    Ran ran =
+        docker(
+            "apply",
+            "{\"docker_settings\": {\"log-level\": \"debug\"}, \"cluster_repair_flags\": false}");
 
     assertThat(ran.endedWith(6).out())
         .contains("node1: dockerd does not start when a setting is both in")
