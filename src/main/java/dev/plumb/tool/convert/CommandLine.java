@@ -1,9 +1,12 @@
 package dev.plumb.tool.convert;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A command with arguments of its module in the same line, such as {@code touch /a creates=/a}.
@@ -36,10 +39,21 @@ record CommandLine(String command, Map<String, String> args) {
 
   /** Writes the arguments as {@code args} of a task whose keywords have an indentation. */
   String yaml(int indent) {
-    StringBuilder yaml = new StringBuilder("\n" + " ".repeat(indent) + "args:");
-    args.forEach(
-        (name, value) ->
-            yaml.append("\n" + " ".repeat(indent + 2) + name + ": " + YamlText.scalar(value, '"')));
-    return yaml.toString();
+    return "\n" + " ".repeat(indent) + "args:" + entries(indent + 2);
+  }
+
+  /** Writes the arguments as entries of a block mapping, each after a line break. */
+  String entries(int indent) {
+    return pairs().map(pair -> "\n" + " ".repeat(indent) + pair).collect(joining());
+  }
+
+  /** Writes the arguments as the first entries of a mapping in braces. */
+  String flowEntries() {
+    return pairs().map(pair -> pair + ", ").collect(joining());
+  }
+
+  private Stream<String> pairs() {
+    return args.entrySet().stream()
+        .map(each -> each.getKey() + ": " + YamlText.scalar(each.getValue(), '"'));
   }
 }

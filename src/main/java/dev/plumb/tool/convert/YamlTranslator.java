@@ -12,6 +12,7 @@ import dev.plumb.tool.convert.Finding.Verdict;
 import dev.plumb.yaml.YamlOutline;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,9 @@ final class YamlTranslator {
 
   /** The start of the latest node. */
   private int reached;
+
+  /** The commands with arguments in their line, by the start of their node. */
+  private final Map<Integer, CommandLine> commands = new HashMap<>();
 
   YamlTranslator(
       SourceText source,
@@ -214,7 +218,44 @@ final class YamlTranslator {
         problems.add(problem);
       }
     }
-    return first(problems);
+    return first(problems).or(() -> moveArguments(node));
+  }
+
+  /** Writes the arguments from the line of a task's command into its {@code args}. */
+  private Optional<String> moveArguments(YamlOutline task) {
+    for (YamlOutline.Entry entry : task.entries()) {
+      CommandLine line = commands.remove(entry.value().start());
+      if (line != null) {
+        Optional<YamlOutline.Entry> args =
+            task.entries().stream().filter(each -> each.key().text().equals("args")).findFirst();
+        if (args.isPresent()) {
+          return join(line, args.get());
+        }
+        int end = endOfText(entry.value());
+        edits.add(new Edit(end, end, line.yaml(column(entry.key()))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> join(CommandLine line, YamlOutline.Entry args) {
+    YamlOutline given = args.value();
+    // An anchor or an alias would give the arguments to other tasks too.
+    if (given.kind() != YamlOutline.Kind.MAPPING
+        || given.start() < args.key().start()
+        || source.text().startsWith("&", given.start())
+        || line.args().keySet().stream().anyMatch(name -> given.get(name).isPresent())) {
+      String why = "Move the arguments in the command to \"args\".";
+      add(Subject.EXPRESSION, Verdict.NEEDS_YOU, args.key().start(), "args", Set.of(why));
+      return Optional.of(why);
+    }
+    int at = source.text().indexOf(given.flow() ? '{' : ':', args.key().end()) + 1;
+    edits.add(new Edit(at, at, given.flow() ? line.flowEntries() : line.entries(column(given))));
+    return Optional.empty();
+  }
+
+  private int column(YamlOutline node) {
+    return node.start() - source.text().lastIndexOf('\n', node.start()) - 1;
   }
 
   /** Omits what plumb does not need, and replaces keywords of connections by their variables. */
@@ -301,7 +342,8 @@ final class YamlTranslator {
       CommandLine line = CommandLine.of(renamed);
       if (!line.args().isEmpty()) {
         String command = block ? line.command() : YamlText.scalar(line.command(), node.style());
-        replace(node, command.stripTrailing() + line.yaml(before.indexOf(key)));
+        replace(node, command.stripTrailing());
+        commands.put(node.start(), line);
         return Optional.empty();
       }
     }
@@ -315,11 +357,15 @@ final class YamlTranslator {
 
   /** Replaces a scalar, but not the line breaks after a block scalar. */
   private void replace(YamlOutline node, String text) {
+    edits.add(new Edit(node.start(), endOfText(node), text));
+  }
+
+  private int endOfText(YamlOutline node) {
     int end = node.end();
     while (Character.isWhitespace(source.text().charAt(end - 1))) {
       end--;
     }
-    edits.add(new Edit(node.start(), end, text));
+    return end;
   }
 
   /** Translates a text with interpolations; empty if a person must do it. */

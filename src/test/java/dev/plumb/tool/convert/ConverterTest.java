@@ -345,6 +345,58 @@ class ConverterTest {
   }
 
   @Test
+  void addsArgumentsInACommandToThoseOfTheTask() throws IOException {
+    write(
+        "tasks/main.yml",
+        """
+        - command: touch a chdir=/srv
+          args:
+              removes: "/srv/{{ name }}"
+        - args: {creates: /srv/b}
+          shell: touch b chdir=/srv executable=/bin/bash
+        - script: c.sh chdir=/srv
+        - command: touch d
+          args: {chdir: /srv}
+        """);
+
+    assertThat(convert().converted().get(Path.of("tasks/main.yml")))
+        .isEqualTo(
+            """
+            - command: touch a
+              args:
+                  chdir: "/srv"
+                  removes: "/srv/${name}"
+            - args: {chdir: "/srv", executable: "/bin/bash", creates: /srv/b}
+              shell: touch b
+            - script: c.sh
+              args:
+                chdir: "/srv"
+            - command: touch d
+              args: {chdir: /srv}
+            """);
+  }
+
+  @Test
+  void leavesToAPersonArgumentsInACommandThatCannotJoinThoseOfTheTask() throws IOException {
+    write(
+        "tasks/main.yml",
+        """
+        - command: touch a chdir=/srv
+          args: {chdir: /opt}
+        - command: touch b chdir=/srv
+          args: &shared
+            creates: /srv/b
+        - command: touch c chdir=/srv
+          args: "{{ more }}"
+        """);
+
+    assertThat(convert().converted().get(Path.of("tasks/main.yml")).lines())
+        .filteredOn(line -> line.contains("# needs you"))
+        .hasSize(3)
+        .allMatch(line -> line.contains("Move the arguments in the command to \"args\"."));
+  }
+
+  @Test
   void keepsTheLinesAfterABlockScalar() throws IOException {
     write(
         "tasks/main.yml",
