@@ -84,6 +84,7 @@ copy:
   - {pattern: '"content".*"preserve"', reason: a content has no mode to preserve}
   - {pattern: '"src": "tree".*dest: Ansible "(.*)/"; plumb "\1/tree"', reason: "the result of a directory is about its copy"}
   - {pattern: '"src": "([^"]*)/?", "remote_src": true, "dest": "\1/?"', reason: "a directory is not copied into itself"}
+  - {pattern: '"remote_src": true, "dest": "[^\n]*/dangling".*"force": false', reason: "without force, a dangling link stays, as it does in Ansible for a source on the control machine"}
 
 shell:
   plain: true
@@ -142,6 +143,7 @@ stat:
   on purpose:
   - {pattern: 'path: Ansible "(.*)/"; plumb "\1"$', reason: paths have no slash at the end}
   - {pattern: '"follow": true.*stat.(mimetype: Ansible "inode/symlink|charset: Ansible "binary)', reason: with follow the type is that of the target}
+  - {pattern: 'file/x".*\nAnsible failed: Not a directory', reason: a path below a file does not exist}
 
 apt:
   plain: true
@@ -176,6 +178,7 @@ assert:
   on purpose:
   - {pattern: '"quiet": true.*\n.*msg: Ansible', reason: a quiet assertion returns no message}
   - {pattern: '"that": \[\]', reason: an assertion needs an expression}
+  - {pattern: '"success_msg": "{{ 1 }}".*\nAnsible failed: argument', reason: a message can be a number}
 
 wait_for:
   plain: true
@@ -222,6 +225,7 @@ get_url:
   on purpose:
   - {pattern: 'https?://.*\n.*status_code', reason: plumb sends no request if the file exists}
   - {pattern: 'checksum_src: Ansible', reason: "the result has no digest of the source"}
+  - {pattern: '"url": "http(?![^\n]*"(checksum"|force": true))[^\n]*"dest": "[^"]*/(file|link|-odd).*\n(Ansible changed: OK|r\d+.changed: Ansible true|only .* contains )', reason: "outside Ansible content, an existing file stays unless the task has force, if_newer or a checksum"}
 
 uri:
   plain: true
@@ -433,7 +437,7 @@ unarchive:
   - [{}, {}, {}, {creates: HERE/file}, {creates: HERE/none}, {list_files: true}, {exclude: [tree/x]}, {include: [tree/x]}, {extra_opts: [--strip-components=1]}]
   - mode: [~, ~, ~, '0700', 'u=rwX']
   - owner: [~, ~, ~, daemon]
-  result: [r.changed, r.dest, r.handler, r.files | sort]
+  result: [r.changed, r.dest, r.handler, r.files | sort if r.files is defined else '-']
   on purpose:
   - {pattern: 'none.tgz.*not run', reason: "a missing file of the control machine is found before the run"}
   - {pattern: 'skipped, since', reason: "what creates names exists, so the task is in sync"}
@@ -485,6 +489,7 @@ ini_file:
   - {pattern: '/(ini|empty)".*contains', reason: "only the lines of the option change: no empty line at the beginning or end, no other line ends"}
   - {pattern: '"value": "?(yes|true)"?.*contains', reason: "a boolean is written as true"}
   - {pattern: '/latin".*\n', reason: "bytes that are not UTF-8 stay"}
+  - {pattern: '"value": "".*contains', reason: an empty value has no space before it}
 
 package_facts:
   arguments:
@@ -526,6 +531,7 @@ authorized_key:
   result: [r.changed]
   on purpose:
   - {pattern: 'AAAAgQ==( ?)\\n', reason: "a key without a comment ends without a space"}
+  - {pattern: 'none/keys".*"manage_dir": false', reason: "without manage_dir, no directory is created"}
 
 raw:
   plain: true
@@ -554,7 +560,7 @@ script:
   result: [r.changed, r.rc, r.stdout, r.stdout_lines, r.failed, r.skipped]
   always: .
   on purpose:
-  - {pattern: 'Ansible skipped: .*exists.*plumb ok|skipped: Ansible true', reason: "a path in creates is no condition of the task"}
+  - {pattern: 'Ansible skipped: .*exist.*plumb ok|skipped: Ansible true', reason: "a path in creates or removes is no condition of the task"}
   - {pattern: 'stdout: Ansible "(.*)\\n"; plumb "\1"$', reason: "the output has no line end at the end, as that of shell"}
 
 synchronize:
@@ -619,7 +625,7 @@ archive:
   - exclude_path: [~, ~, ~, [HERE/dir/sub]]
   - remove: [~, ~, ~, true]
   - force_archive: [~, ~, ~, true]
-  result: [r.changed, r.failed, r.state, r.archived | sort, r.missing]
+  result: [r.changed, r.failed, r.state, r.archived | sort if r.archived is defined else '-', r.missing]
   on purpose:
   - {pattern: '/out(\.tgz)? contains', reason: "the bytes depend on the program that packs; ArchiveModuleTest compares the members"}
   - {pattern: 'none.*Nothing to pack', reason: "nothing to pack is an error"}
@@ -683,6 +689,7 @@ git_config:
   - {pattern: '"add_mode"', reason: "the compared version of Ansible lacks add_mode"}
   - {pattern: '"nodot"', reason: "a setting needs a section"}
   - {pattern: '"value": "true"', reason: "a text stays as it is written"}
+  - {pattern: '\nAnsible failed: .*(a value must be specified|are missing: value)', reason: "a task without a value reads the setting"}
 
 debconf:
   plain: true

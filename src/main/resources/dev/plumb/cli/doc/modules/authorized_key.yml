@@ -4,6 +4,7 @@ returns:
 differences:
   - "A change that may cut plumb's connection is provisional: the host takes it back unless plumb can connect again."
   - An existing directory keeps its owner and mode. Ansible content gets a warning where that matters.
+  - "With `manage_dir: false`, the task fails if the directory of `path` is missing. Ansible creates it."
 unsupported:
   key_option, unique: Ansible documents these keys, but does not return them.
 examples: |

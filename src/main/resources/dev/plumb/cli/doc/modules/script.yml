@@ -7,7 +7,7 @@ returns:
 differences:
   - The script runs from the first of `$TMPDIR` or `/tmp`, `/var/tmp`, the home directory and `/dev/shm` that allows programs; `ansible_remote_tmp` is ignored.
   - The script has no terminal, so its standard error stays separate.
-  - The task is `ok`, not `skipped`, if the path in `creates` exists.
+  - The task is `ok`, not `skipped`, if `creates` or `removes` keeps the script from running.
 examples: |
   - name: run files/install.sh once
     script:

@@ -14,6 +14,7 @@ returns:
   stat.selinux_context: With get_selinux_context, on a host with SELinux.
 differences:
   - Outside Ansible content, times are integers.
+  - A path below a file does not exist. Ansible fails for it.
 examples: |
   - name: does a file exist?
     stat:
