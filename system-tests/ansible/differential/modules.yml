@@ -748,6 +748,8 @@ acl:
   - recursive: [~, ~, ~, true]
   - default: [~, ~, ~, true]
   result: [r.changed]
+  on purpose:
+  - {pattern: '\nAnsible failed: .permissions. MUST NOT be set', reason: an entry is removed whatever its permissions are}
 
 capabilities:
   plain: true
