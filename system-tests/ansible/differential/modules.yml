@@ -441,6 +441,8 @@ unarchive:
   on purpose:
   - {pattern: 'none.tgz.*not run', reason: "a missing file of the control machine is found before the run"}
   - {pattern: 'skipped, since', reason: "what creates names exists, so the task is in sync"}
+  - {pattern: '\n(Ansible ok: ; plumb changed|r\d+.changed: Ansible false; plumb true)', reason: the first run unpacks even if no file differs}
+  - {pattern: '\nr\d+.handler: ', reason: the result does not name a class of Ansible}
 
 blockinfile:
   diffs: true
