@@ -112,6 +112,7 @@ class GeneratedTasksLabTest {
     String tasks = GeneratedTasks.of(module, random);
     Map<String, Outcome> applied = GeneratedTasks.run("apply", folder, "node0", tasks);
     Map<String, Outcome> settled = GeneratedTasks.run("check", folder, "node0", tasks);
+    GeneratedTasks.restore("node0");
     GeneratedTasks.reset("node0");
     GeneratedTasks.prepare("node0", module);
 
