@@ -390,7 +390,7 @@ class ConverterTest {
           args: "{{ more }}"
         """);
 
-    assertThat(convert().converted().get(Path.of("tasks/main.yml")).lines())
+    assertThat(convert().converted().getOrDefault(Path.of("tasks/main.yml"), "").lines())
         .filteredOn(line -> line.contains("# needs you"))
         .hasSize(3)
         .allMatch(line -> line.contains("Move the arguments in the command to \"args\"."));
