@@ -13,7 +13,6 @@ differences:
   - "An archive from `tar -c .` has an owner and a mode for `dest` itself. Ansible always applies them. plumb does so only to an empty directory of the task's user with the mode 0755; any other `dest` gets only the task's `owner`, `group` and `mode`. A warning reports the difference for an archive on the host, and for a plain or gzip archive of the control machine."
   - "Options in `extra_opts` that depend on existing files, such as `--skip-old-files`, are refused: use `keep_newer` or `creates`."
   - The task is `ok`, not `skipped`, if the path in `creates` exists.
-  - The result has no `handler`.
 unsupported:
   handler: "This returned key names a class of Ansible."
   attributes: Set them with the module file.
