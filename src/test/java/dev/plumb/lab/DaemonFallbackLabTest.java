@@ -115,6 +115,22 @@ class DaemonFallbackLabTest {
     assertThat(takesBack(before, BAD)).contains("no such value: 42");
   }
 
+  /** node1 runs with the new files when plumb looks, so only node2 is due for a restart. */
+  @Tag("long")
+  @Test
+  void startsADaemonThatFailsDuringTheRestartOfAnother() {
+    String late = "{setting: '" + REASON + "; sleep 12; exit 1', restart: 'no'}";
+    apply().endedWith(0);
+    List<String> before = whatMustStay();
+    apply(late, "killed=yes").endedWith(0);
+    output("node1", "sleep 1; systemctl daemon-reload; systemctl restart sample");
+
+    apply(late).endedWith(3);
+
+    assertThat(whatMustStay().getFirst()).isEqualTo(before.getFirst());
+    LabHosts.check(folder, "node1:node2", PLAY).endedWith(0);
+  }
+
   @Tag("long")
   @Test
   @Tag("gate")

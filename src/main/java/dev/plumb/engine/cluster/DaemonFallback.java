@@ -66,10 +66,11 @@ final class DaemonFallback<S extends Record, T> {
                   + StateFolder.find("/daemons")
                   + "[ ! -d \"$d\" ] || ls -- \"$d\""));
 
-  // The exit statuses of TAKE_BACK. With 0, the daemon runs with its former files.
+  // The exit statuses of TAKE_BACK and WITHDRAW. With 0, the daemon runs with its former files.
   private static final int NO_COPY = 10;
   private static final int SAME_FILES = 11;
   private static final int STILL_DOWN = 13;
+  private static final int STARTED_AGAIN = 14;
 
   private final RunsDaemon<S, T> module;
   private final Map<HostName, S> specs;
@@ -258,13 +259,20 @@ final class DaemonFallback<S extends Record, T> {
       return outcome;
     }
     Optional<Exec.Exited> result = run(host, command(WITHDRAW, daemon, files));
-    if (result.filter(Exec.Exited::succeeded).isEmpty()) {
-      return withNote(outcome, "could not restore the files of " + daemon.unit());
-    }
-    List<String> restored = result.get().out().lines().toList();
-    return restored.isEmpty()
-        ? outcome
-        : withNote(outcome, "restored without a restart: " + String.join(", ", restored));
+    String restored =
+        String.join(", ", result.stream().flatMap(exited -> exited.out().lines()).toList());
+    return switch (result.map(Exec.Exited::status).orElse(-1)) {
+      case 0 ->
+          restored.isEmpty()
+              ? outcome
+              : withNote(outcome, "restored without a restart: " + restored);
+      case STARTED_AGAIN ->
+          withNote(
+              outcome, daemon.unit() + " was down, and runs again with the restored " + restored);
+      case STILL_DOWN ->
+          withNote(outcome, daemon.unit() + " is down, also with the restored " + restored);
+      default -> withNote(outcome, "could not restore the files of " + daemon.unit());
+    };
   }
 
   private static Outcome withNote(Outcome outcome, String note) {

@@ -17,3 +17,16 @@ restore() {
   done
   systemctl daemon-reload
 }
+
+# Fails unless the daemon serves as it did with the copy.
+start_again() {
+  # A daemon may have removed the socket that systemd listens on, or made it fail with its own start limit.
+  sockets=$(show TriggeredBy | tr ' ' '\n' | grep '[.]socket$')
+  # shellcheck disable=SC2046,SC2086 # split on purpose
+  {
+    systemctl stop -- "$unit" $sockets
+    systemctl reset-failed -- "$unit" $sockets
+    systemctl start --no-block -- "$unit" $sockets $(stored dependents)
+  } >/dev/null 2>&1
+  stays "$(stored serves)"
+}

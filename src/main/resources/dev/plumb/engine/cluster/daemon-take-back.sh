@@ -35,12 +35,4 @@ paths=$(changed)
 [ "$paths" ] || exit 11
 printf '%s\n' "$paths" | restore || exit 12
 ! is_same_process || exit 0
-# A daemon may have removed the socket that systemd listens on, or made it fail with its own start limit.
-sockets=$(show TriggeredBy | tr ' ' '\n' | grep '[.]socket$')
-# shellcheck disable=SC2046,SC2086 # split on purpose
-{
-  systemctl stop -- "$unit" $sockets
-  systemctl reset-failed -- "$unit" $sockets
-  systemctl start --no-block -- "$unit" $sockets $(stored dependents)
-} >/dev/null 2>&1
-stays "$(stored serves)" || exit 13
+start_again || exit 13
