@@ -5,7 +5,8 @@ containers() {
   ! systemctl is-active --quiet docker.service || docker ps --quiet --filter name=^mesos-
 }
 stop_containers() {
-  for id in $(containers); do
+  ids=$(containers)
+  for id in $ids; do
     docker stop "$id" || ! docker inspect "$id" >/dev/null
   done
 }
@@ -13,7 +14,8 @@ stop_containers() {
 for _ in 1 2 3 4 5; do
   stop_containers
   sleep 3
-  [ -n "$(containers)" ] || break
+  ids=$(containers)
+  [ -n "$ids" ] || break
 done
 systemctl disable --now mesos-agent.service
 stop_containers
