@@ -48,7 +48,10 @@ final class CurlCommand {
   private CurlCommand(UriModule.Spec spec) {
     this.spec = spec;
     addConnection();
-    addBody();
+    // curl refuses a body for HEAD, where it has no meaning.
+    if (!isHead(spec)) {
+      addBody();
+    }
   }
 
   /** Exits with status 0 for every response. */

@@ -184,6 +184,18 @@ class UriModuleTest {
           new UriModule().probe(uri.read("{url: http://h/x, method: HEAD}")));
     }
 
+    /** curl refuses the option {@code head} together with data. */
+    @ParameterizedTest
+    @ValueSource(strings = {"body: a=b", "body: {a: b}, body_format: form-multipart"})
+    void sendsHeadWithoutABody(String body) {
+      assertThat(
+              CurlCommand.question(uri.read("{url: http://h/x, method: HEAD, " + body + "}"))
+                  .input()
+                  .utf8())
+          .contains("\nhead\n")
+          .doesNotContain("data-raw", "form");
+    }
+
     @Test
     void encodesForms() {
       assertThat(

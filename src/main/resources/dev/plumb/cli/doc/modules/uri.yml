@@ -10,6 +10,7 @@ returns:
 differences:
   - The host needs curl.
   - GET and HEAD are sent in a check too, unless the task has `dest`, `creates` or `removes`. Other requests count as changes.
+  - HEAD is sent without a body.
   - "`force_basic_auth` is true by default."
   - With `dest`, each run downloads the file; to keep an existing one, set `creates`.
   - "`unredirected_headers` can name only Authorization and Cookie."
