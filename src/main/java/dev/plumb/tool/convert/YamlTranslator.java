@@ -231,7 +231,7 @@ final class YamlTranslator {
         if (args.isPresent()) {
           return join(line, args.get());
         }
-        int end = endOfText(entry.value());
+        int end = endOfText(entry.value().end());
         edits.add(new Edit(end, end, line.yaml(column(entry.key()))));
       }
     }
@@ -357,11 +357,11 @@ final class YamlTranslator {
 
   /** Replaces a scalar, but not the line breaks after a block scalar. */
   private void replace(YamlOutline node, String text) {
-    edits.add(new Edit(node.start(), endOfText(node), text));
+    edits.add(new Edit(node.start(), endOfText(node.end()), text));
   }
 
-  private int endOfText(YamlOutline node) {
-    int end = node.end();
+  private int endOfText(int to) {
+    int end = to;
     while (Character.isWhitespace(source.text().charAt(end - 1))) {
       end--;
     }
@@ -463,10 +463,7 @@ final class YamlTranslator {
   private void commentOut(int from, int to, String why) {
     String text = source.text();
     int start = text.lastIndexOf('\n', from) + 1;
-    int end = to;
-    while (Character.isWhitespace(text.charAt(end - 1))) {
-      end--;
-    }
+    int end = endOfText(to);
     edits.removeIf(edit -> edit.start() >= start);
     String indent = text.substring(start).replaceFirst("(?s)\\S.*", "");
     edits.add(
