@@ -9,7 +9,7 @@
 file:
   arguments:
   - [{path: HERE/new, state: directory}, {path: HERE/new/a b/ç, state: directory}, {path: HERE/dir, state: directory, recurse: true}, {path: HERE/dir/, state: directory}, {path: HERE/dir, recurse: true},
-     {path: HERE/file, state: directory}, {path: HERE/dirlink, state: directory}, {path: HERE/new, state: touch}, {path: HERE/file, state: touch}, {path: HERE/dir, state: touch, modification_time: preserve},
+     {path: HERE/file, state: directory}, {path: HERE/dirlink, state: directory}, {path: HERE/new, state: touch}, {path: HERE/file, state: touch}, {path: HERE/dir, state: touch, modification_time: preserve}, {path: HERE/file, state: touch, modification_time: preserve, access_time: preserve},
      {path: HERE/none/new, state: touch}, {path: HERE/file}, {path: HERE/link}, {path: HERE/none}, {path: HERE/none, state: file}, {path: HERE/dir, state: absent}, {path: HERE/dirlink, state: absent},
      {path: HERE/none, state: absent}, {path: "HERE/-odd é'\"$x", state: absent}, {path: "HERE/-odd é'\"$x", state: file}, {path: HERE/fifo, state: absent}, {path: HERE/dangling, state: absent},
      {path: HERE/new, state: link, src: file}, {path: HERE/new, state: link, src: none}, {path: HERE/new, state: link, src: none, force: true}, {path: HERE/file, state: link, src: dir}, {path: HERE/file, state: link, src: dir, force: true},
@@ -32,7 +32,7 @@ command:
   arguments:
   - [{free: echo a  b}, {free: "echo 'a  b' \"c d\" e\\ f"}, {free: echo $HOME ~ * `id`}, {free: ls HERE}, {free: touch HERE/new creates=HERE/new}, {free: touch HERE/new chdir=HERE}, {free: cat -- HERE/latin},
      {cmd: cat crlf, chdir: HERE}, {cmd: pwd, chdir: HERE/dirlink}, {argv: [printf, '%s|', 'a b', "c'd", '', -e, é]}, {cmd: /bin/sh -c "exit 7"}, {cmd: sh -c 'echo out; echo err >&2'}, {cmd: HERE/run -x "y z"}, {cmd: ./run a, chdir: HERE},
-     {cmd: "echo a\necho b"}, {cmd: "echo 'a\nb'"}, {cmd: HERE/file}, {cmd: HERE/dir}, {cmd: 'false'}, {cmd: "printf '\\n\\na\\n\\n'"}, {cmd: "printf 'a\\tb\\r\\nc\\0d'"}, {cmd: cat, stdin: "a\nb é"}, {free: "echo a=b c=d creates"}, {free: "echo 'creates=x'"},
+     {cmd: "echo a\necho b"}, {cmd: "echo 'a\nb'"}, {cmd: HERE/file}, {cmd: HERE/dir}, {cmd: 'false'}, {cmd: "printf '\\n\\na\\n\\n'"}, {cmd: "printf 'a\\tb\\r\\nc\\0d'"}, {cmd: cat, stdin: "a\nb é"}, {cmd: cat, stdin: a, stdin_add_newline: false}, {cmd: "printf 'a\\n\\n'", strip_empty_ends: false}, {free: "echo a=b c=d creates"}, {free: "echo 'creates=x'"},
      {cmd: 'echo #a; b'}, {cmd: "echo \"it's\""}, {free: "echo 'open"}, {cmd: ''}, {cmd: env -i A=b env}]
   - args: [~, ~, ~, {chdir: HERE}, {creates: HERE/file}, {creates: "HERE/fi*"}, {removes: HERE/none}, {removes: HERE/dangling}, {creates: HERE/dangling}]
   result: [r.changed, r.rc, r.stdout, r.stderr, r.stdout_lines, r.stderr_lines, r.cmd]
@@ -63,6 +63,7 @@ template:
   - force: [~, ~, ~, false]
   - validate: [~, ~, ~, ~, grep -q a %s, 'false']
   - vars: [~, ~, ~, {v: "é'\"<&> $x"}, {v: 1}]
+  - [{}, {}, {}, {group: '4'}, {follow: true}]
   result: [r.changed, r.dest, r.checksum, r.mode, r.size]
   on purpose:
   - {pattern: '"src": "page.j2", "dest": "[^\n]*/dir/?"[^\n]*\n.*/page', reason: the name in a directory has no extension of templates}
@@ -79,12 +80,13 @@ copy:
   - force: [~, ~, ~, false]
   - directory_mode: [~, ~, ~, '0711']
   - validate: [~, ~, ~, ~, grep -q a %s]
+  - [{}, {}, {}, {group: adm}, {follow: true}, {local_follow: false}]
   result: [r.changed, r.dest, r.checksum, r.mode]
   on purpose:
   - {pattern: '"content".*"preserve"', reason: a content has no mode to preserve}
   - {pattern: '"src": "tree".*dest: Ansible "(.*)/"; plumb "\1/tree"', reason: "the result of a directory is about its copy"}
   - {pattern: '"src": "([^"]*)/?", "remote_src": true, "dest": "\1/?"', reason: "a directory is not copied into itself"}
-  - {pattern: '"remote_src": true, "dest": "[^\n]*/dangling".*"force": false', reason: "without force, a dangling link stays, as it does in Ansible for a source on the control machine"}
+  - {pattern: '"remote_src": true, "dest": "[^\n]*/dangling".*"force": false[^\n]*\n(Ansible changed: ; plumb ok|r\d+\.\w+: Ansible|only \w+: [^\n]*/dangling)', reason: "without force, a dangling link stays, as it does in Ansible for a source on the control machine"}
 
 shell:
   plain: true
@@ -162,6 +164,7 @@ apt:
   - allow_downgrade: [~, ~, ~, true]
   - force: [~, ~, ~, ~, ~, true]
   - policy_rc_d: [~, ~, ~, ~, 101]
+  - default_release: [~, ~, ~, ~, bookworm]
   result: [r.changed]
   on purpose:
   - {pattern: '"gen\d+>=1.0"', reason: versions are exact or patterns}
@@ -243,7 +246,6 @@ uri:
   on purpose:
   - {pattern: '"method": "(PUT|POST|post|PATCH|DELETE)".*\n(Ansible ok|r\d+.changed: Ansible false)', reason: a request that may change something counts as a change}
   - {pattern: '"follow_redirects": "urllib2"', reason: "only the documented values are known"}
-  - {pattern: '"method": "HEAD", "body"', reason: "a HEAD request has no body"}
   - {pattern: '"body": \{.*\n.*(content|json): Ansible', reason: "equal values are encoded with other spaces and separators"}
   - {pattern: '//u:p%40@', reason: "a URL with a password is as in the task"}
 
@@ -319,10 +321,11 @@ pip:
   prepare: [wheels NN, wheels NN; /srv/venv/bin/pip install -q genpipNN==1.0, wheels NN; /srv/venv/bin/pip install -q genpipNN, wheels NN; printf 'genpipNN==1.0\n' >requirements.txt]
   arguments:
   - [{name: genpipNN}, {name: genpipNN==1.0}, {name: 'genpipNN>=1.0,<2'}, {name: [genpipNN]}, {name: 'genpipNN, genpipNN'}, {name: genpipnone}, {name: GenPipNN}, {name: genpipNN, version: '1.0'}, {name: genpipNN, version: "RAW 2.0"}, {requirements: HERE/requirements.txt}, {name: 'genpipNN~=1.0'}]
-  - state: [~, ~, present, latest, absent, absent]
+  - state: [~, ~, present, latest, absent, absent, forcereinstall]
   - virtualenv: [/srv/venv]
   - virtualenv_command: [~, ~, ~, /usr/bin/python3 -m venv]
   result: [r.changed]
+  always: forcereinstall
 
 group:
   plain: true
@@ -410,6 +413,7 @@ mount:
   - opts: [~, ~, noexec]
   - boot: [~, ~, ~, false]
   - backup: [~, ~, ~, ~, true]
+  - fstab: [~, ~, ~, HERE/fstab]
   result: [r.changed, r.name, r.opts, r.fstab]
   on purpose:
   - {pattern: '"boot": false', reason: "boot: false has an effect beside the option defaults, too"}
@@ -437,11 +441,12 @@ unarchive:
   - [{}, {}, {}, {creates: HERE/file}, {creates: HERE/none}, {list_files: true}, {exclude: [tree/x]}, {include: [tree/x]}, {extra_opts: [--strip-components=1]}]
   - mode: [~, ~, ~, '0700', 'u=rwX']
   - owner: [~, ~, ~, daemon]
+  - group: [~, ~, ~, adm]
   result: [r.changed, r.dest, r.handler, r.files | sort if r.files is defined else '-']
   on purpose:
   - {pattern: 'none.tgz.*not run', reason: "a missing file of the control machine is found before the run"}
   - {pattern: 'skipped, since', reason: "what creates names exists, so the task is in sync"}
-  - {pattern: '\n(Ansible ok: ; plumb changed|r\d+.changed: Ansible false; plumb true)', reason: the first run unpacks even if no file differs}
+  - {pattern: '"src": "(tree.tgz|/srv/archives/a\.[a-z.]+)", (?![^\n]*"creates": "[^"]*/file")[^\n]*\n(Ansible ok: ; plumb changed|r\d+.changed: Ansible false; plumb true)', reason: the first run unpacks even if no file differs}
   - {pattern: '\nr\d+.handler: ', reason: the result does not name a class of Ansible}
 
 blockinfile:
@@ -533,7 +538,7 @@ authorized_key:
   result: [r.changed]
   on purpose:
   - {pattern: 'AAAAgQ==( ?)\\n', reason: "a key without a comment ends without a space"}
-  - {pattern: 'none/keys".*"manage_dir": false', reason: "without manage_dir, no directory is created"}
+  - {pattern: 'none/keys".*"manage_dir": false[^\n]*\n(Ansible changed: ; plumb failed|r\d+.changed: Ansible true|only Ansible: \S+/none|[^\n]*\(check failed\))', reason: "without manage_dir, no directory is created"}
 
 raw:
   plain: true

@@ -51,13 +51,16 @@ final class GeneratedTasks {
 
   private GeneratedTasks() {}
 
-  /** The modules of this {@link Turn}, or those of {@code -Dplumb.modules=A,B}. */
   static Stream<String> modules() {
+    return modules(CHOICES.keySet().stream());
+  }
+
+  /** The modules of this {@link Turn}, or those of {@code -Dplumb.modules=A,B}. */
+  static Stream<String> modules(Stream<String> all) {
     String only = System.getProperty("plumb.modules", "");
-    Stream<String> all = CHOICES.keySet().stream();
     return only.isEmpty()
         ? Turn.select(all).stream()
-        : all.filter(List.of(only.split(","))::contains);
+        : CHOICES.keySet().stream().filter(List.of(only.split(","))::contains);
   }
 
   static String text(String name) {

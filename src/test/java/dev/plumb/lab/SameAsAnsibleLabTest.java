@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tasks with random arguments, applied by plumb to one host and by Ansible to another: each task
- * has the same status and result, and both hosts end in the same state. Requires {@code apt-get
- * install ansible}; {@code -Dplumb.seed=N} generates other tasks.
+ * has the same status and result, and both hosts end in the same state. Requires Ansible; {@code
+ * -Dplumb.seed=N} generates other tasks.
  */
 @OnTheLab(
     hosts = {"node1", "node2"},
@@ -49,9 +49,10 @@ class SameAsAnsibleLabTest {
   private static final String ANSIBLE = "node2";
   private static final int SEED = Integer.getInteger("plumb.seed", 1);
 
-  /** All but iptables_chain, which Ansible does not have. */
+  /** These need a whole host. The suite {@code differential} compares the other modules. */
   static Stream<String> modules() {
-    return GeneratedTasks.modules().filter(module -> !module.equals("iptables_chain"));
+    return GeneratedTasks.modules(
+        Stream.of("service", "systemd", "dnf", "yum", "docker_container", "setup"));
   }
 
   @AfterEach
