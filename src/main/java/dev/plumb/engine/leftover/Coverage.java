@@ -8,8 +8,10 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.ListsEntries;
+import dev.plumb.module.internal.PythonPackages;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.place.Addition;
@@ -38,6 +40,7 @@ public final class Coverage {
   private final Map<String, List<Thing>> partsByFile = new HashMap<>();
   private final NavigableSet<String> files = new TreeSet<>();
   private final Set<String> writtenWhole = new HashSet<>();
+  private final Set<Resource> pythonPackages = new HashSet<>();
 
   /** The names of the tasks that use a path, a tree, the content of a file or a resource. */
   private final Map<String, Value> users = new HashMap<>();
@@ -122,6 +125,7 @@ public final class Coverage {
       things.add(id);
       things.add(ownership.id(id, thing, call));
       files.add(thing.file());
+      pythonPackage(thing).ifPresent(pythonPackages::add);
       if (thing.isInFile()) {
         addPart(thing);
       } else if (writtenWhole.contains(thing.file())) {
@@ -160,12 +164,19 @@ public final class Coverage {
     }
   }
 
-  /** Returns whether a thing contains a declared one, or is a part of one. */
+  private static Optional<Resource> pythonPackage(Thing thing) {
+    return thing.kind().equals(PythonPackages.KIND)
+        ? Optional.of(PythonPackages.normal(Resource.of(thing.kind(), thing.name())))
+        : Optional.empty();
+  }
+
+  /** Returns whether a thing contains a declared one, is a part of one, or is another spelling. */
   boolean includes(Thing thing) {
     String file = thing.file();
     return thing.isPath()
         ? files.contains(file) || !files.subSet(file + "/", file + "0").isEmpty()
         : writtenWhole.contains(file)
+            || pythonPackage(thing).filter(pythonPackages::contains).isPresent()
             || (!lines(thing).isEmpty() && linesOfOthers(thing).containsAll(lines(thing)));
   }
 

@@ -5,6 +5,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.PythonPackages;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,7 +65,9 @@ final class PendingResources {
 
   void add(TaskInstance task, ResourceUse use) {
     Pending pending = new Pending(task, use);
-    byResource.computeIfAbsent(use.resource(), _ -> new ArrayList<>()).add(pending);
+    byResource
+        .computeIfAbsent(PythonPackages.normal(use.resource()), _ -> new ArrayList<>())
+        .add(pending);
     if (use.access() != ResourceUse.Access.NEEDS) {
       byKind.put(use.resource().kind(), pending);
     }
@@ -139,7 +142,8 @@ final class PendingResources {
 
   /** Returns the pending change of a resource of any kind with this name. */
   Optional<Dependency> findNamed(String name) {
-    return byResource.keySet().stream()
+    return byResource.values().stream()
+        .map(uses -> uses.getLast().use().resource())
         .filter(resource -> UnplannedTasks.names(resource).anyMatch(name::equals))
         .flatMap(resource -> possibleProvider(resource).stream())
         .findFirst();
@@ -160,8 +164,12 @@ final class PendingResources {
         .map(Pending::dependency);
   }
 
+  private Stream<Pending> newestFirst(Resource resource) {
+    return byResource.getOrDefault(PythonPackages.normal(resource), List.of()).reversed().stream();
+  }
+
   private Optional<Pending> latest(Resource resource) {
-    return byResource.getOrDefault(resource, List.of()).reversed().stream()
+    return newestFirst(resource)
         .filter(each -> each.use().access() != ResourceUse.Access.NEEDS)
         .findFirst();
   }
@@ -213,7 +221,7 @@ final class PendingResources {
   }
 
   private Optional<Dependency> last(ResourceUse use, Predicate<ResourceUse> matches) {
-    return byResource.getOrDefault(use.resource(), List.of()).reversed().stream()
+    return newestFirst(use.resource())
         .filter(earlier -> matches.test(earlier.use()))
         .findFirst()
         .map(Pending::dependency);

@@ -15,6 +15,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.module.internal.HostInputs;
+import dev.plumb.module.internal.PythonPackages;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -154,7 +154,7 @@ public final class PipModule
     @Override
     public void stateEffects(StatedEffects effects) {
       effects.removesEach(
-          "Python package", state == State.ABSENT ? name.orElse(List.of()) : List.of());
+          PythonPackages.KIND, state == State.ABSENT ? name.orElse(List.of()) : List.of());
     }
   }
 
@@ -191,15 +191,14 @@ public final class PipModule
     String place = spec.virtualenv().map(path -> path + " ").orElse("");
     return Footprint.NONE
         .with(
-            spec.name().orElse(List.of()).stream()
+            spec.packages().stream()
                 .map(
                     name ->
                         ResourceUse.of(
                                 Resource.of(
-                                    "Python package", place + name.split("[ <=>~!\\[]", 2)[0]),
+                                    PythonPackages.KIND, place + name.split("[ <=>~!\\[]", 2)[0]),
                                 present)
-                            .with("requirement", name)
-                            .with("version", spec.version())))
+                            .with("conditions", PipRequirement.of(name).conditions())))
         .with(PathUse.Access.READS, absolute(spec.requirements()))
         .with(PathUse.Access.AFFECTS, spec.virtualenv().stream())
         .with(present ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
@@ -220,7 +219,7 @@ public final class PipModule
                 PathUse.Access.NEEDS,
                 spec.virtualenv().stream().map(path -> path.child("pyvenv.cfg")));
     // Another package may depend on it.
-    return spec.state() == State.ABSENT ? all.reads(Resource.all("Python package")) : all;
+    return spec.state() == State.ABSENT ? all.reads(Resource.all(PythonPackages.KIND)) : all;
   }
 
   private static Stream<RemotePath> absolute(Optional<String> path) {
@@ -290,7 +289,7 @@ public final class PipModule
                       .filter(_ -> one.isConditional())
                       .orElse(now.filter(one::accepts).isPresent())
                   && spec.state() != State.FORCEREINSTALL
-                  && !(spec.state() == State.LATEST && found.outdated().contains(one.name()));
+                  && !(spec.state() == State.LATEST && found.hasNewer(one));
       boolean isKnown = one.isKnown() && (!one.hasMarker() || found.conditionalsMet().isPresent());
       certain &= isKnown;
       differs |= isKnown && !same && (spec.state() != State.FORCEREINSTALL || now.isEmpty());
@@ -321,7 +320,7 @@ public final class PipModule
             new PipState(
                 true,
                 after,
-                Set.of(),
+                Map.of(),
                 found.requirements(),
                 found.conditionalsMet().map(_ -> true),
                 found.included()))

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.pkg.pip;
 
+import dev.plumb.module.internal.PythonPackages;
 import dev.plumb.value.VersionOrder;
 import java.util.Arrays;
 import java.util.List;
@@ -31,10 +32,12 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
               .filter(l -> !l.isEmpty())
               .toList();
       boolean known = limits.stream().allMatch(limit -> LIMIT.matcher(limit).matches());
-      return new PipRequirement(text, normal(found.group(1)), known ? limits : List.of(), known);
+      return new PipRequirement(
+          text, PythonPackages.normal(found.group(1)), known ? limits : List.of(), known);
     }
     Matcher egg = EGG.matcher(text);
-    return new PipRequirement(text, egg.find() ? normal(egg.group(1)) : "", List.of(), false);
+    return new PipRequirement(
+        text, egg.find() ? PythonPackages.normal(egg.group(1)) : "", List.of(), false);
   }
 
   /** Returns whether an environment marker decides if it applies. */
@@ -47,9 +50,9 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
     return hasMarker() || (isKnown && text.contains("["));
   }
 
-  /** Returns the name as pip compares it. */
-  static String normal(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[-_.]+", "-");
+  /** Returns the text after its name, without spaces; all of the text for a URL. */
+  String conditions() {
+    return isKnown ? text.replaceFirst("[\\w.-]+", "").replace(" ", "") : text;
   }
 
   /** The version that an exact limit names; empty without one. */

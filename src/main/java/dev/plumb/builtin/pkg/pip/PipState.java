@@ -2,6 +2,7 @@ package dev.plumb.builtin.pkg.pip;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.json.JsonReader;
+import dev.plumb.module.internal.PythonPackages;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -9,12 +10,12 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import dev.plumb.value.VersionOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
  * What pip reports.
  *
  * @param installed versions by name
- * @param outdated names of packages with a newer version; only if the task asks for the latest
+ * @param outdated versions on offer for packages with a newer one; only if the task asks for the
+ *     latest
  * @param requirements the lines of the file, if the task names one and it exists
  * @param conditionalsMet whether all requirements with markers or extras are met, if pip reports it
  * @param included the other files that the requirements come from
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
 record PipState(
     boolean hasPip,
     Map<String, String> installed,
-    Set<String> outdated,
+    Map<String, List<String>> outdated,
     Optional<List<String>> requirements,
     Optional<Boolean> conditionalsMet,
     List<RemotePath> included) {
@@ -40,7 +42,7 @@ record PipState(
   PipState(
       boolean hasPip,
       Map<String, String> installed,
-      Set<String> outdated,
+      Map<String, List<String>> outdated,
       Optional<List<String>> requirements) {
     this(hasPip, installed, outdated, requirements, Optional.empty(), List.of());
   }
@@ -78,6 +80,13 @@ record PipState(
                     spec.packages().stream()
                         .filter(one -> PipRequirement.of(one).isConditional())
                         .collect(Collectors.joining("\n")),
+                    "PLUMB_LATEST",
+                    spec.packages().stream()
+                        .filter(
+                            one ->
+                                spec.state() == PipModule.State.LATEST
+                                    && PipRequirement.of(one).isKnown())
+                        .collect(Collectors.joining("\n")),
                     "PLUMB_NO_DEPS",
                     spec.extraArgs().orElse("").contains("--no-dep") ? "yes" : ""));
     return Probe.of(spec.chdir().map(question::inFolder).orElse(question), PipState::parse);
@@ -103,13 +112,13 @@ record PipState(
                     .filter(line -> !line.isEmpty() && !line.matches(SETTING))
                     .toList());
     if (parts.length < 2 || parts[1].isBlank()) {
-      return Reading.of(new PipState(false, Map.of(), Set.of(), file));
+      return Reading.of(new PipState(false, Map.of(), Map.of(), file));
     }
     return Reading.of(
         new PipState(
             true,
-            versions(parts[1]),
-            parts.length < 3 || parts[2].isBlank() ? Set.of() : versions(parts[2]).keySet(),
+            versions(parts[1], "version"),
+            parts.length < 3 || parts[2].isBlank() ? Map.of() : offers(parts[2]),
             file,
             parts.length < 4 || parts[3].isBlank()
                 ? Optional.empty()
@@ -121,14 +130,37 @@ record PipState(
                 .toList()));
   }
 
-  private static Map<String, String> versions(String json) {
+  /** Reads pip's list of the newest versions, and lines such as {@code name:2.0, 1.5} after it. */
+  private static Map<String, List<String>> offers(String text) {
+    String[] parts = text.split("\n#versions ");
+    Map<String, List<String>> offers = new TreeMap<>();
+    versions(parts[0], "latest_version").forEach((name, one) -> offers.put(name, List.of(one)));
+    for (int i = 1; i < parts.length; i++) {
+      String[] line = parts[i].strip().split(":", 2);
+      offers.put(PythonPackages.normal(line[0]), List.of(line[1].split(", ")));
+    }
+    return offers;
+  }
+
+  /** Returns whether a newer version may meet a requirement. An empty one stands for any. */
+  boolean hasNewer(PipRequirement wanted) {
+    String now = installed.getOrDefault(wanted.name(), "");
+    List<String> offered = outdated.getOrDefault(wanted.name(), List.of());
+    return offered.stream()
+        // pip has found the first to be newer.
+        .filter(
+            version -> version.equals(offered.getFirst()) || VersionOrder.compare(version, now) > 0)
+        .anyMatch(version -> !wanted.isKnown() || wanted.accepts(version));
+  }
+
+  private static Map<String, String> versions(String json, String key) {
     Map<String, String> versions = new TreeMap<>();
     if (JsonReader.read(json).orElse(Value.nothing()) instanceof Value.Items items) {
       for (Value item : items.list()) {
         if (item instanceof Value.Entries entry) {
           versions.put(
-              PipRequirement.normal(entry.get("name").orElse(Value.text("")).toString()),
-              entry.get("version").orElse(Value.text("")).toString());
+              PythonPackages.normal(entry.get("name").orElse(Value.text("")).toString()),
+              entry.get(key).orElse(Value.text("")).toString());
         }
       }
     }

@@ -9,7 +9,6 @@ import dev.plumb.state.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,7 @@ class PipModuleTest {
       ModuleHarness.of(new PipModule()).withReadOnly("/bin/sh");
 
   private static PipState installed(Map<String, String> versions) {
-    return new PipState(true, versions, Set.of(), Optional.empty());
+    return new PipState(true, versions, Map.of(), Optional.empty());
   }
 
   @ParameterizedTest
@@ -60,9 +59,9 @@ class PipModuleTest {
         .isEqualTo(
             Reading.of(
                 new PipState(
-                    true, Map.of("foo-bar", "1.2"), Set.of(), Optional.of(List.of("a>=1")))));
+                    true, Map.of("foo-bar", "1.2"), Map.of(), Optional.of(List.of("a>=1")))));
     assertThat(PipState.parse(Exec.Exited.of(0, "\0", "")))
-        .isEqualTo(Reading.of(new PipState(false, Map.of(), Set.of(), Optional.empty())));
+        .isEqualTo(Reading.of(new PipState(false, Map.of(), Map.of(), Optional.empty())));
   }
 
   @Test
@@ -102,11 +101,40 @@ class PipModuleTest {
             """);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a         | ''                | true
+          a>=1      | ''                | true
+          a==1.0    | ''                | false
+          b<2       | ''                | false
+          a<3       | A:2.0, 1.0        | true
+          a<2       | A:2.0, 1.0, 0.9   | false
+          a<2       | A:2.0, 1.5, 1.0   | true
+          a==1.0.*  | A:2.0, 1.5, 1.0   | false
+          a<2       | A:                | true
+          """)
+  void upgradesOnlyToAVersionWithinTheLimits(String name, String versions, boolean upgrades) {
+    String answer =
+        """
+        \0[{"name": "A", "version": "1.0"}, {"name": "b", "version": "1.0"}]
+        \0[{"name": "A", "version": "1.0", "latest_version": "2.0"}]
+        %s\0\
+        """
+            .formatted(versions.isEmpty() ? "" : "#versions " + versions + "\n");
+    var found = (Reading.Observed<PipState>) PipState.parse(Exec.Exited.of(0, answer, ""));
+
+    assertThat(pip.plan("{state: latest, name: '" + name + "'}", found.state()).plan())
+        .isInstanceOf(upgrades ? Plan.Needed.class : Plan.InSync.class);
+  }
+
   @Test
   void createsAVirtualEnvironment() {
     pip.plan(
             "{requirements: /r.txt, virtualenv: /v}",
-            new PipState(false, Map.of(), Set.of(), Optional.of(List.of("a==1"))))
+            new PipState(false, Map.of(), Map.of(), Optional.of(List.of("a==1"))))
         .needs(
             """
             virtual environment: absent -> present
@@ -129,7 +157,7 @@ class PipModuleTest {
 
   @Test
   void needsPipAndTheFile() {
-    PipState none = new PipState(false, Map.of(), Set.of(), Optional.empty());
+    PipState none = new PipState(false, Map.of(), Map.of(), Optional.empty());
     pip.plan("name: a", none).isBlocked("No pip on the host").fixableByEarlierTask();
     pip.plan("requirements: /r.txt", installed(Map.of()))
         .isBlocked("File does not exist")
@@ -142,7 +170,7 @@ class PipModuleTest {
     pip.plan(
             task,
             new PipState(
-                true, Map.of("web", "1"), Set.of(), Optional.empty(), Optional.of(true), List.of()))
+                true, Map.of("web", "1"), Map.of(), Optional.empty(), Optional.of(true), List.of()))
         .isInSync();
     assertThat(
             pip.plan(
@@ -150,7 +178,7 @@ class PipModuleTest {
                     new PipState(
                         true,
                         Map.of("web", "1"),
-                        Set.of(),
+                        Map.of(),
                         Optional.empty(),
                         Optional.of(false),
                         List.of()))
@@ -171,7 +199,7 @@ class PipModuleTest {
                 new PipState(
                     true,
                     Map.of(),
-                    Set.of(),
+                    Map.of(),
                     Optional.of(List.of("a==1")),
                     Optional.of(true),
                     List.of())));
