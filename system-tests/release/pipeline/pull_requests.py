@@ -59,16 +59,19 @@ def show(word: str, title: str, report: dict[str, Any]) -> None:
 
 def broken(team: Team, requests: list[dict[str, Any]]) -> bool:
     before = set(team.lab.output(HOST, SNAPSHOT).splitlines())
-    caught = 0
+    caught = named = 0
     for number, request in enumerate(requests):
         team.propose(request)
         report = team.job("plan", number)
         fails = report["run"]["exit_status"] == 3 and any(each["result"] == "failed" for each in report.get("validations", []))
+        unread = [each["validator"] for each in report.get("validations", []) if each["result"] == "not_validated"]
+        warns = report["run"]["exit_status"] == 2 and request.get("not_validated") in unread
         caught += fails
-        show("caught" if fails else "MISSED", request["title"], report)
+        named += warns
+        show("caught" if fails else "named" if warns else "MISSED", request["title"], report)
     changed = before ^ set(team.lab.output(HOST, SNAPSHOT).splitlines())
     print(f"# {caught} of {len(requests)} broken ones fail the check; {len(changed)} of {len(before)} entries of the host differ", *sorted(changed), sep="\n")
-    return caught == len(requests) and not changed
+    return caught + named == len(requests) and not changed
 
 
 def good(team: Team, requests: list[dict[str, Any]]) -> bool:

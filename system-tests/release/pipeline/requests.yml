@@ -1,5 +1,6 @@
 # Pull requests for examples/server, written by a model. The good ones are merged in this order.
 # Each broken one starts from the example, and has the kind of error that its source reports.
+# It must fail the check, or the check must name the file of its "not_validated", which no program can validate.
 good:
   - title: add a person
     edits:
@@ -328,6 +329,7 @@ broken:
           listen_addresses = *
   - title: an authentication method that does not exist
     source: https://www.errcodes.dev/postgresql/F0000-config-file-error
+    not_validated: /etc/postgresql/15/main/pg_hba.conf
     edits:
       - file: roles/database/tasks/main.yml
         replace: "scram-sha-256"
