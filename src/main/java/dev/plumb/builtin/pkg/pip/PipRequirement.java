@@ -20,6 +20,7 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
   private static final Pattern FORMAT =
       Pattern.compile("([A-Za-z0-9][\\w.-]*)\\s*(?:\\[[^]]*\\])?\\s*((?:[=<>!~].*)?)");
   private static final Pattern LIMIT = Pattern.compile("(===?|>=|<=|>|<|!=|~=)\\s*([\\w.*+!-]+)");
+  private static final Pattern RELEASE = Pattern.compile("\\d+(\\.\\d+)*");
   private static final Pattern EGG = Pattern.compile("#egg=([\\w.-]+)");
 
   static PipRequirement of(String line) {
@@ -70,6 +71,31 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
         && (version.isEmpty() || limits.stream().allMatch(limit -> accepts(limit, version)));
   }
 
+  /** Returns whether a version is certainly not newer than another. */
+  static boolean isAtMost(String version, String other) {
+    return version.equals(other)
+        || (isRelease(version) && isRelease(other) && VersionOrder.compare(version, other) <= 0);
+  }
+
+  /**
+   * Returns whether its limits certainly exclude a version that is newer than the installed one.
+   * Epochs, and limits with a suffix such as {@code rc1}, are left to pip.
+   */
+  boolean excludesNewer(String version) {
+    Matcher release = RELEASE.matcher(version);
+    return release.lookingAt()
+        && !version.contains("!")
+        && limits.stream().allMatch(limit -> limit.matches("[=<>!~ ]+[\\d.*]+"))
+        && limits.stream()
+            .filter(
+                limit -> !limit.startsWith(">") && (isRelease(version) || !limit.startsWith("!")))
+            .anyMatch(limit -> !accepts(limit, release.group()));
+  }
+
+  private static boolean isRelease(String version) {
+    return RELEASE.matcher(version).matches();
+  }
+
   private static boolean accepts(String limit, String installed) {
     Matcher parts = LIMIT.matcher(limit);
     if (!parts.matches()) {
@@ -82,8 +108,13 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
       boolean begins = (version + ".").startsWith(wanted.substring(0, wanted.length() - 1));
       return parts.group(1).equals("!=") != begins;
     }
+    // A post-release follows its release, but does not count as above it.
+    String release = wanted.contains("post") ? version : version.replaceFirst("\\.post\\d+$", "");
     int order =
-        VersionOrder.compare(version.toLowerCase(Locale.ROOT), wanted.toLowerCase(Locale.ROOT));
+        VersionOrder.compare(release.toLowerCase(Locale.ROOT), wanted.toLowerCase(Locale.ROOT));
+    if (order == 0 && !release.equals(version)) {
+      return List.of(">=", "~=", "!=").contains(parts.group(1));
+    }
     return switch (parts.group(1)) {
       case "==", "===" -> order == 0;
       case "!=" -> order != 0;

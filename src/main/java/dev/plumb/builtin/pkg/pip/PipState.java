@@ -10,7 +10,6 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
-import dev.plumb.value.VersionOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,15 +141,12 @@ record PipState(
     return offers;
   }
 
-  /** Returns whether a newer version may meet a requirement. An empty one stands for any. */
+  /** Returns whether pip may upgrade a package. It lists versions from the newest to the oldest. */
   boolean hasNewer(PipRequirement wanted) {
     String now = installed.getOrDefault(wanted.name(), "");
-    List<String> offered = outdated.getOrDefault(wanted.name(), List.of());
-    return offered.stream()
-        // pip has found the first to be newer.
-        .filter(
-            version -> version.equals(offered.getFirst()) || VersionOrder.compare(version, now) > 0)
-        .anyMatch(version -> !wanted.isKnown() || wanted.accepts(version));
+    return outdated.getOrDefault(wanted.name(), List.of()).stream()
+        .takeWhile(version -> !PipRequirement.isAtMost(version, now))
+        .anyMatch(version -> !wanted.excludesNewer(version));
   }
 
   private static Map<String, String> versions(String json, String key) {

@@ -40,6 +40,12 @@ class PipModuleTest {
           docker>=2.0    | 2.0rc1    | false
           docker<2       | 2.0rc1    | false
           docker<2.0rc2  | 2.0rc1    | true
+          docker>=2.9    | 2.9.post0 | true
+          docker~=2.9    | 2.9.post0 | true
+          docker<3       | 2.9.post0 | true
+          docker>2.9     | 2.9.post0 | false
+          docker==2.9    | 2.9.post0 | false
+          docker==2.9.post0 | 2.9.post0 | true
           docker==2.1    | 2.1+cpu   | true
           docker==2.1+gpu| 2.1+cpu   | false
           """)
@@ -115,6 +121,15 @@ class PipModuleTest {
           a<2       | A:2.0, 1.5, 1.0   | true
           a==1.0.*  | A:2.0, 1.5, 1.0   | false
           a<2       | A:                | true
+          a<2       | A:2.0, 0.9        | false
+          a<2       | A:2.0.post1, 2.0rc1, 1.0 | false
+          a>=1.0    | A:1.0.post1       | true
+          a>=1.0    | A:1!0.1           | true
+          a<2       | A:2.0, 1.0.post1, 1.0 | true
+          a<2       | A:2.0, 1.0+own1, 1.0  | true
+          a!=1.5    | A:1.5.post1, 1.0  | true
+          a!=1.5    | A:1.5, 1.0        | false
+          a>=1.0b1,<2 | A:2.0, 1.0      | true
           """)
   void upgradesOnlyToAVersionWithinTheLimits(String name, String versions, boolean upgrades) {
     String answer =
