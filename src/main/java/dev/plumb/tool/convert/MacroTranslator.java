@@ -153,7 +153,12 @@ final class MacroTranslator {
     // The parameters have the syntax of arguments.
     if (!macro.group(2).isBlank()
         && ExpressionParser.parse("f(" + macro.group(2) + ")") instanceof Expr.Call(_, var args)) {
-      args.list().forEach(each -> all.put(((Expr.Name) each).name(), Optional.empty()));
+      for (Expr each : args.list()) {
+        if (!(each instanceof Expr.Name(String name))) {
+          throw new Untranslatable("Each parameter of a macro must be a name.");
+        }
+        all.put(name, Optional.empty());
+      }
       args.named().forEach((name, value) -> all.put(name, Optional.of(value)));
     }
     return all;

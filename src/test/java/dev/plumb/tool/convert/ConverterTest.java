@@ -611,6 +611,15 @@ class ConverterTest {
   }
 
   @Test
+  void reportsAMacroWhoseParameterIsNoName() throws IOException {
+    write("templates/part.j2", "{% macro line(1) %}{% endmacro %}\n");
+
+    assertThat(convert().findings())
+        .extracting(f -> f.notes().toString())
+        .containsExactly("[Each parameter of a macro must be a name.]");
+  }
+
+  @Test
   void reportsATemplateWithAnOpenBlock() throws IOException {
     write("templates/part.j2", "{% if a %}\n");
 
