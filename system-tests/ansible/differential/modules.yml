@@ -87,6 +87,9 @@ copy:
   - {pattern: '"src": "tree".*dest: Ansible "(.*)/"; plumb "\1/tree"', reason: "the result of a directory is about its copy"}
   - {pattern: '"src": "([^"]*)/?", "remote_src": true, "dest": "\1/?"', reason: "a directory is not copied into itself"}
   - {pattern: '"remote_src": true, "dest": "[^\n]*/dangling".*"force": false[^\n]*\n(Ansible changed: ; plumb ok|r\d+\.\w+: Ansible|only \w+: [^\n]*/dangling)', reason: "without force, a dangling link stays, as it does in Ansible for a source on the control machine"}
+  - {pattern: '"dest": "[^\n]*/none/".*"(owner|group|directory_mode)".*\nonly \w+: [^\n]*/none d', reason: "outside Ansible content, a new directory at dest has the default permissions"}
+  - {pattern: '^(?![^\n]*"mode")[^\n]*/run", "remote_src": true, "dest": "[^\n]*/(file|link|empty|dangling|-odd[^\n]*)".*\n(r\d+.mode: Ansible "0755"|only \w+: [^\n]* -rw)', reason: "a replaced file does not get the mode of a source on the host"}
+  - {pattern: '"content": "true".*\nlines of .*Ansible \[[^]]*\+True', reason: "Ansible's check prints True, and its apply writes true"}
 
 shell:
   plain: true
@@ -418,6 +421,7 @@ mount:
   on purpose:
   - {pattern: '"boot": false', reason: "boot: false has an effect beside the option defaults, too"}
   - {pattern: '"path": "[^"]*/"', reason: "paths have no slash at the end"}
+  - {pattern: '"state": "(unmounted|remounted|absent\w*)".*\nonly Ansible: \S+/fstab (contains b..$|-rw)', reason: no empty fstab is created}
 
 sysctl:
   plain: true
@@ -448,6 +452,7 @@ unarchive:
   - {pattern: 'skipped, since', reason: "what creates names exists, so the task is in sync"}
   - {pattern: '"src": "(tree.tgz|/srv/archives/a\.[a-z.]+)", (?![^\n]*"creates": "[^"]*/file")[^\n]*\n(Ansible ok: ; plumb changed|r\d+.changed: Ansible false; plumb true)', reason: the first run unpacks even if no file differs}
   - {pattern: '\nr\d+.handler: ', reason: the result does not name a class of Ansible}
+  - {pattern: '\nr\d+.dest: Ansible "(.*)/"; plumb "\1"', reason: paths have no slash at the end}
 
 blockinfile:
   diffs: true
@@ -538,7 +543,8 @@ authorized_key:
   result: [r.changed]
   on purpose:
   - {pattern: 'AAAAgQ==( ?)\\n', reason: "a key without a comment ends without a space"}
-  - {pattern: 'none/keys".*"manage_dir": false[^\n]*\n(Ansible changed: ; plumb failed|r\d+.changed: Ansible true|only Ansible: \S+/none|[^\n]*\(check failed\))', reason: "without manage_dir, no directory is created"}
+  - {pattern: 'none/keys".*"manage_dir": false[^\n]*\n(Ansible changed: ; plumb failed|r\d+.changed: Ansible true|only Ansible: \S+/(none|dangling/keys)|[^\n]*\(check failed\))', reason: "without manage_dir, no directory is created"}
+  - {pattern: '"user": "nonesuch".*"state": "absent".*\n(Ansible failed: Failed to lookup|only \w+: \S+/keys )', reason: a key can be removed after its user}
 
 raw:
   plain: true

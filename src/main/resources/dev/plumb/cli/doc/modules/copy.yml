@@ -11,6 +11,7 @@ differences:
   - SELinux contexts and attributes can be set for single files only. In Ansible content, a context for a directory fails only on a host with SELinux.
   - "`md5sum` is null for a file of 64 MiB or more."
   - "Copying a directory of the host into itself is refused, and so is `mode: preserve` for a `content`."
+  - "With `remote_src`, a replaced file keeps its mode. Ansible gives it the mode of the source."
   - "With `force: false`, a dangling link at `dest` stays. Ansible replaces it if the source is on the host."
 examples: |
   - name: copy a file from the directory files
