@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LimitsTest {
 
   private static final String SLOW = "a".repeat(60) + "!";
+  private static final int QUOTED = 100_000;
 
   @TempDir private Path folder;
   Project project;
@@ -52,11 +53,19 @@ class LimitsTest {
   }
 
   void assertWorks(int status) {
-    assertThat(status).as(project::output).isZero();
+    assertThat(status).as(this::output).isZero();
+  }
+
+  /** Returns both ends of the output: Maven cannot report a failure that quotes hundreds of MB. */
+  private String output() {
+    String all = project.output();
+    return all.length() <= 2 * QUOTED
+        ? all
+        : all.substring(0, QUOTED) + "\n...\n" + all.substring(all.length() - QUOTED);
   }
 
   void assertRefused(int status, String... parts) {
-    assertThat(project.output()).contains(parts).doesNotContain("bug in plumb");
+    assertThat(output()).contains(parts).doesNotContain("bug in plumb");
     assertThat(status).isIn(3, 5);
     assertRefusalWasCheap(folder);
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real pip, with a package in three versions and a private place for installations. */
+/** The real pip, with a package in four versions and a private place for installations. */
 @Tag("long")
 class PipTest {
 
@@ -28,7 +28,7 @@ class PipTest {
   @BeforeEach
   void writeWheels() throws IOException {
     Needs.programs("pip3");
-    for (String version : new String[] {"1.0", "1.5", "2.0"}) {
+    for (String version : new String[] {"1.0", "1.5", "1.5+own", "2.0"}) {
       String info = "gen_pip-" + version + ".dist-info/";
       Map<String, String> files =
           Map.of(
@@ -78,6 +78,14 @@ class PipTest {
     run(0, "apply", "name: gen-pip<2, state: latest");
 
     run(0, "check", "name: gen-pip==1.5");
+  }
+
+  @Test
+  void upgradesAPinnedVersionToItsLocalBuild() {
+    run(0, "apply", "name: '" + project.path("gen_pip-1.5-py3-none-any.whl") + "'");
+
+    assertThat(run(0, "apply", "name: gen-pip==1.5, state: latest")).contains("changed=1");
+    run(0, "check", "name: gen-pip==1.5+own");
   }
 
   @Test

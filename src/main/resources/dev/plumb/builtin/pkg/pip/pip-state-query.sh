@@ -30,9 +30,9 @@ printf '\0'
 if [ "$latest" = true ]; then
   outdated=$("$pip" --disable-pip-version-check --no-cache-dir list --outdated --format=json "$@") || exit 2
   printf '%s\n' "$outdated"
-  # A range can exclude the newest version. Before 21.2, pip cannot list the others.
+  # A limit can exclude the newest version. Before 21.2, pip cannot list the others.
   { printf '%s\n' "$PLUMB_LATEST"; [ ! -f "$file" ] || requirements "$file" 0; } |
-    sed -nE 's/^ *([[:alnum:]][[:alnum:]._-]*)[^;#]*(<|~=|!=|[*]).*/\1/p' | while read -r name; do
+    sed -nE 's/^ *([[:alnum:]][[:alnum:]._-]*)[^;#]*(<|[~!=]=).*/\1/p' | while read -r name; do
       printf '%s\n' "$outdated" | grep -qiE "\"$(printf '%s\n' "$name" | sed -E 's/[._-]+/[._-]+/g')\"" || continue
       printf '#versions %s:%s\n' "$name" "$("$pip" --disable-pip-version-check --no-cache-dir index versions "$@" "$name" </dev/null 2>/dev/null | sed -n 's/^Available versions: //p')"
     done
