@@ -181,16 +181,18 @@ public final class PlayRun {
    */
   private record Pass(List<HostRun> hosts, boolean ofHandlers, boolean endsPlay) {
 
-    /** Returns whether the play has only messages and flushes left, from a task of the list on. */
-    boolean endsPlayAt(List<TaskInstance> tasks, int from) {
-      return endsPlay
-          && (ofHandlers
-              || tasks.subList(from, tasks.size()).stream()
-                  .map(TaskInstance::task)
-                  .allMatch(
-                      task ->
-                          task.has(ModuleTrait.CONTROLS_PLAY)
-                              || task.has(ModuleTrait.PRINTS_MESSAGE)));
+    /** Returns the index in the list from which the play has only messages and flushes left. */
+    int endOfWork(List<TaskInstance> tasks) {
+      if (!endsPlay) {
+        return Integer.MAX_VALUE;
+      }
+      int end = ofHandlers ? 0 : tasks.size();
+      while (end > 0
+          && (tasks.get(end - 1).task().has(ModuleTrait.CONTROLS_PLAY)
+              || tasks.get(end - 1).task().has(ModuleTrait.PRINTS_MESSAGE))) {
+        end--;
+      }
+      return end;
     }
   }
 
@@ -208,6 +210,7 @@ public final class PlayRun {
         each ->
             replaced.contains(each)
                 || (!begun.contains(each) && context.preparer().inputs().isOutdated(each));
+    int endOfWork = pass.endOfWork(tasks);
     // By index: a handler may include a role that brings more handlers.
     int next = 0;
     while (next < tasks.size()) {
@@ -215,7 +218,7 @@ public final class PlayRun {
       if (part != null && part.includes().stream().noneMatch(isReadAgain)) {
         next += part.tasks().size();
         begun.addAll(part.includes());
-        roll(part, new Pass(pass.hosts(), pass.ofHandlers(), pass.endsPlayAt(tasks, next)), begun);
+        roll(part, new Pass(pass.hosts(), pass.ofHandlers(), next >= endOfWork), begun);
         continue;
       }
 
@@ -247,7 +250,7 @@ public final class PlayRun {
           outdated
               .map(include -> runner.readAgain(include, instance, on))
               .orElseGet(() -> runner.run(instance, on)),
-          pass.endsPlayAt(tasks, next));
+          next >= endOfWork);
       draining.after(instance, on);
     }
   }
@@ -314,6 +317,7 @@ public final class PlayRun {
 
   /** Runs each host at its own pace, up to each task that needs all hosts. */
   private void runFree() {
+    int endOfWork = new Pass(hosts, false, true).endOfWork(instances);
     int from = 0;
     while (from < instances.size()) {
       int to = from;
@@ -336,9 +340,7 @@ public final class PlayRun {
       while (from < instances.size() && continuesTogether(instances.get(from))) {
         from++;
       }
-      runAll(
-          instances.subList(to, from),
-          new Pass(hosts, false, new Pass(hosts, false, true).endsPlayAt(instances, from)));
+      runAll(instances.subList(to, from), new Pass(hosts, false, from >= endOfWork));
     }
   }
 
