@@ -19,6 +19,8 @@ final class TextIndex {
   private static final int OTHERS = 38;
   private static final int BRANCHES = 51;
 
+  private static final int ASCII = 128;
+
   /** Hardly any place of a text gets this far, so that few need a comparison. */
   private static final int MIN_DEPTH = 3;
 
@@ -49,6 +51,9 @@ final class TextIndex {
   private volatile boolean isCurrent = true;
   private volatile Node root = Node.EMPTY;
 
+  /** By ASCII character, whether a search from it can find a line. */
+  private volatile boolean[] mayBegin = new boolean[ASCII];
+
   /** Adds a line. The tree gets it before the next search, if there is one. */
   synchronized void add(String line) {
     if (known.add(line)) {
@@ -71,13 +76,20 @@ final class TextIndex {
     if (!isCurrent) {
       update();
     }
-    return search(root, text, from, from);
+    // Most places of a long text end here.
+    char first = text.charAt(from);
+    return first < ASCII && !mayBegin[first] ? 0 : search(root, text, from, from);
   }
 
   private synchronized void update() {
     while (indexed < lines.size()) {
       root = with(root, lines.get(indexed++), 0);
     }
+    boolean[] first = new boolean[ASCII];
+    for (int c = 0; c < ASCII; c++) {
+      first[c] = !EscapedText.isLiteral(c) || root.next[branch(c)] != null;
+    }
+    mayBegin = first;
     isCurrent = true;
   }
 
