@@ -4,6 +4,7 @@ returns:
   rc, failures: 0 and an empty list; a failure has neither.
   stdout, stderr: What the package manager printed.
 differences:
+  - "`state: latest` keeps an installed version that `exclude` names. Ansible's `dnf` downgrades it."
   - "`dnf`, `yum`, `zypper`, `apk` and `pacman` are names of this module: the host decides which manager runs."
 unsupported:
   list: Use package_facts.
