@@ -105,7 +105,11 @@ class DaemonFallbackLabTest {
 
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"true", "systemctl restart sample || true"})
+  @ValueSource(
+      strings = {
+        "true",
+        "systemctl restart sample; until systemctl is-failed --quiet sample; do sleep 0.2; done"
+      })
   void continuesAfterARunThatWroteTheFilesAndDied(String lastStep) {
     apply().endedWith(0);
     List<String> before = whatMustStay();
