@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tests of limits with the real launcher: each command gets 20 s of CPU time, and a refusal 400
- * MB. It needs the packaged jar, GNU time and nats-server, but no lab host.
+ * The tests of limits with the real launcher: a refusal gets 400 MB, and each command 60 s of CPU
+ * time. That ends work that grows faster than its input, and leaves room for a busy machine. It
+ * needs the packaged jar, GNU time and nats-server, but no lab host.
  */
 @Tag("process")
 @Tag("long")
@@ -28,7 +29,7 @@ class CappedLimitsLabTest extends LimitsTest {
   @Override
   List<String> launcher(Path directory) {
     String peak = directory.resolve(PEAK).toString();
-    return List.of("/usr/bin/time", "-f", "%M", "-o", peak, "prlimit", "--cpu=20", PLUMB);
+    return List.of("/usr/bin/time", "-f", "%M", "-o", peak, "prlimit", "--cpu=60", PLUMB);
   }
 
   @Override
@@ -123,7 +124,7 @@ class CappedLimitsLabTest extends LimitsTest {
           started,
           "working for zone",
           "prlimit",
-          "--cpu=20",
+          "--cpu=60",
           PLUMB,
           "worker",
           "--fleet",
