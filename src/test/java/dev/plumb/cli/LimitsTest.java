@@ -65,7 +65,8 @@ class LimitsTest {
   }
 
   void assertRefused(int status, String... parts) {
-    assertThat(output()).contains(parts).doesNotContain("bug in plumb");
+    assertThat(output()).contains(parts);
+    assertThat(project.output().contains("bug in plumb")).as(this::output).isFalse();
     assertThat(status).isIn(3, 5);
     assertRefusalWasCheap(folder);
   }
