@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Gives tests their hosts. With {@code -Dplumb.keep=true}, a class takes those that are up. */
@@ -76,10 +77,10 @@ final class LabExtension implements BeforeAllCallback, BeforeEachCallback, Execu
         .ifPresent(wanted -> lab(context).replaceHosts(wanted.value(), wanted.packages()));
   }
 
+  // With several JVMs, each class has its own root context, and a lab for each would need new keys.
   private static Lab lab(ExtensionContext context) {
     return context
-        .getRoot()
-        .getStore(Namespace.create(LabExtension.class))
+        .getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(LabExtension.class))
         .getOrComputeIfAbsent(Lab.class, _ -> new Lab(), Lab.class);
   }
 
