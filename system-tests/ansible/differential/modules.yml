@@ -317,7 +317,8 @@ pip:
         printf 'Metadata-Version: 2.1\nName: genpip%s\nVersion: %s\n' "$1" $version >"genpip$1-$version.dist-info/METADATA"
         printf 'Wheel-Version: 1.0\nGenerator: gen\nRoot-Is-Purelib: true\nTag: py3-none-any\n' >"genpip$1-$version.dist-info/WHEEL"
         echo "genpip$1-$version.dist-info/RECORD,," >"genpip$1-$version.dist-info/RECORD"
-        zip -qr "/srv/wheels/genpip$1-$version-py3-none-any.whl" "genpip$1-$version.dist-info"
+        touch -d 2020-01-01 "genpip$1-$version.dist-info"/*
+        zip -qX "/srv/wheels/genpip$1-$version-py3-none-any.whl" "genpip$1-$version.dist-info"/*
         rm -r "genpip$1-$version.dist-info"
       done
     }
