@@ -59,6 +59,12 @@ class DifferencesFromAnsibleTest {
           touch f; ln -s f l | ini_file: {path: ~l, section: a, option: b, value: c} | is a symbolic link
           touch f; ln -s f l | ini_file: {path: ~l, section: a, option: b, value: c, follow: true} |
           touch f | ini_file: {path: ~f, section: a, option: b, value: c} |
+          mkdir s; echo a >s/a; touch f; ln -s f l | assemble: {src: ~s, dest: ~l} | is a symbolic link
+          mkdir s; echo a >s/a; cp s/a f; ln -s f l | assemble: {src: ~s, dest: ~l} |
+          mkdir s; echo a >s/a; touch f; ln -s f l | assemble: {src: ~s, dest: ~l, remote_src: false} |
+          mkdir s; echo a >s/a; touch f | assemble: {src: ~s, dest: ~f} |
+          mkdir s; echo a >s/a | assemble: {src: ~s, dest: ~f} |
+          mkdir s d; echo a >s/a; touch d/f; ln -s d l | assemble: {src: ~s, dest: ~l/f} |
           printf 'h ssh-ed25519 %s\\n' AAAA BBBB >f | known_hosts: {path: ~f, name: h, key: h KEY} | several keys
           echo h ssh-ed25519 AAAA >f | known_hosts: {path: ~f, name: h, key: h KEY} |
           printf 'a\\r\\nb\\r\\n' >t.j2 | template: {src: ~t.j2, dest: ~f} |

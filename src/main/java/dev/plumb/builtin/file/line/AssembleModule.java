@@ -3,6 +3,7 @@ package dev.plumb.builtin.file.line;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.host.files.DigestAlgorithm;
+import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
@@ -22,6 +23,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.PendingDirectories;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Exec;
@@ -46,6 +48,7 @@ import java.util.TreeMap;
 public final class AssembleModule
     implements TaskModule<AssembleModule.Spec, AssembleModule.Found>,
         ChangesFiles<AssembleModule.Spec>,
+        DiffersFromAnsible<AssembleModule.Spec, AssembleModule.Found>,
         ShowsLines<AssembleModule.Spec, AssembleModule.Found> {
 
   record Spec(
@@ -79,7 +82,7 @@ public final class AssembleModule
     Spec {}
 
     FileOptions options() {
-      // As in Ansible: as module copy does when the fragments are sent.
+      // Fragments that are sent replace a link, as with the module copy.
       return new FileOptions(dest, access, write, validation.validate(), false, remoteSrc);
     }
   }
@@ -101,6 +104,22 @@ public final class AssembleModule
     return ModuleInfo.of(
             "assemble", Spec.class, "Joins the files of a directory on the host into one file.")
         .with(ModuleTrait.CREATES_FILES);
+  }
+
+  @Override
+  public Probe<Optional<String>> difference(Spec spec, Found found) {
+    if (!spec.remoteSrc()
+        || found.at().digest().isEmpty()
+        || !(plan(spec, found) instanceof Plan.Needed)) {
+      return NONE;
+    }
+    return FileEntry.probe(spec.dest().value())
+        .map(
+            entry ->
+                Optional.of(
+                        "%s is a symbolic link. Ansible replaces it with a file; plumb overwrites the file to which it leads. Name that file in \"dest\", or remove the link first."
+                            .formatted(spec.dest()))
+                    .filter(_ -> entry instanceof FileEntry.Link));
   }
 
   @Override

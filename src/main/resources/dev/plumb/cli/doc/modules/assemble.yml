@@ -6,6 +6,7 @@ returns:
   backup_file: With backup, the path of the old content.
 differences:
   - If `dest` is in `src`, it is no fragment.
+  - With `remote_src`, a symbolic link at `dest` is followed. Ansible content gets a warning where that matters.
 examples: |
   - name: one file from a directory of fragments
     assemble:
