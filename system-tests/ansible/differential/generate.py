@@ -16,7 +16,7 @@ FIRST = 10
 # Half of the cases have a directory with a plain name.
 NAMES = ["", "", "", "", "", "", " a b", "é", "'q", '"q', "$x", ";#x", "*", "%s", "{a,b}", "=x", "&y", " -z"]
 # Files outside of the cases that always differ, or that the state shows. Backups such as passwd- have the state before the last command.
-IGNORED = r"\./(etc/(passwd|group|g?shadow)- |srv/gen|etc/cron\.d/gen|var/spool/cron|tmp|root( |/\.)|var/lib( |/plumb)|var/tmp|run|work)"
+IGNORED = r"\./(etc/(passwd|group|g?shadow)- |srv/gen|etc/cron\.d/gen|var/spool/cron|tmp|root( |/\.)|var |var/lib( |/plumb)|var/tmp|run|work)"
 
 Case = namedtuple("Case", "number task prepare results")
 

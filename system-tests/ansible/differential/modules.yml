@@ -101,14 +101,17 @@ shell:
   result: [r.changed, r.rc, r.stdout, r.stderr, r.stdout_lines, r.cmd]
   always: .
   on purpose:
-  - {pattern: '\n.*Broken pipe', reason: a command need not read its input}
+  - {pattern: '"stdin".*\nAnsible failed: (Error executing command|.*Broken pipe)', reason: a command need not read its input}
   - {pattern: 'latin.*\n.*\\udcc3', reason: output that is not UTF-8 contains U+FFFD}
+  - {pattern: '\nr\d+.cmd: Ansible "echo a  b"; plumb "echo a \\\\\\n  b"', reason: the returned command keeps a backslash at the end of a line}
 
 fail:
   arguments:
   - [{msg: a b}, {msg: "é '\"$x"}, {}, {msg: "{{ 1 + 1 }}"}, {msg: "{{ none_such }}"}, {msg: [a, b]}]
   - when: [~, false, 1 == 1, none_such is defined, "'a' in 'abc'", [true, false], "'' | length", not false and (1 > 2 or 3 > 2)]
   result: [r.failed, r.msg, r.skipped]
+  on purpose:
+  - {pattern: '\nAnsible failed: .*Conditionals must have a boolean result', reason: a condition need not be a boolean}
 
 lineinfile:
   diffs: true
@@ -125,6 +128,7 @@ lineinfile:
   result: [r.changed]
   on purpose:
   - {pattern: '/crlf".*\n.*\\r\\n', reason: added lines end as the others do}
+  - {pattern: '/latin".*\n(Ansible failed: .*codec can.t decode|only \w+: [^\n]*/latin )', reason: bytes that are not UTF-8 stay; Ansible fails}
 
 debug:
   arguments:
@@ -185,6 +189,7 @@ assert:
   - {pattern: '"quiet": true.*\n.*msg: Ansible', reason: a quiet assertion returns no message}
   - {pattern: '"that": \[\]', reason: an assertion needs an expression}
   - {pattern: '"success_msg": "{{ 1 }}".*\nAnsible failed: argument', reason: a message can be a number}
+  - {pattern: '\nAnsible failed: .*Conditionals must have a boolean result', reason: a condition need not be a boolean}
 
 wait_for:
   plain: true
@@ -274,6 +279,7 @@ git:
   on purpose:
   - {pattern: '"clone": false', reason: "without a checkout there is nothing to do; Ansible asks the repository and reports a change that it does not make"}
   - {pattern: '"repo": "/srv[^\n]*\n(Ansible changed: ; plumb ok|r\d+.changed: Ansible true)', reason: "the URL of a local repository stays a path; Ansible adds file://"}
+  - {pattern: '"origin/dev".*\nonly \w+: .* HEAD( -> dev)?, origin/dev$', reason: a branch of the remote is checked out as a local branch}
 
 replace:
   diffs: true
@@ -289,6 +295,8 @@ replace:
   on purpose:
   - {pattern: 'before/after params did not match', reason: the mode is set and an invalid expression reported in any case}
   - {pattern: '"mode": "0600".*"(before|after)": "none"|"(before|after)": "none".*"mode": "0600"', reason: the mode is set in any case}
+  - {pattern: '/crlf".*\nonly (Ansible: [^\n]*/crlf contains b.[^\\]*\\n|plumb: [^\n]*/crlf contains b.[^\\]*\\r\\n)', reason: the file keeps its line endings}
+  - {pattern: '/empty".*"(before|after)".*"mode": "0600".*\n(r\d+.changed: Ansible false|only \w+: [^\n]*/empty -rw)', reason: the mode is set in any case}
 
 cron:
   diffs: true
@@ -473,6 +481,8 @@ blockinfile:
   - {pattern: '"marker": "none"', reason: "plumb adds a block without marks once, Ansible in every run"}
   - {pattern: '/file".*"state": "absent"', reason: "a missing line end stays missing if there is no block"}
   - {pattern: '/link".*\n.*-rw', reason: "the mode is that of the target of a link"}
+  - {pattern: '/latin".*\n(Ansible failed: .*codec can.t decode|only \w+: [^\n]*/latin )', reason: bytes that are not UTF-8 stay; Ansible fails}
+  - {pattern: '/crlf".*\nonly \w+: [^\n]*/crlf contains b.a=1\\r\\n', reason: added lines end as the others do}
 
 set_stats:
   arguments:
@@ -503,6 +513,7 @@ ini_file:
   - {pattern: '"value": "?(yes|true)"?.*contains', reason: "a boolean is written as true"}
   - {pattern: '/latin".*\n', reason: "bytes that are not UTF-8 stay"}
   - {pattern: '"value": "".*contains', reason: an empty value has no space before it}
+  - {pattern: '/link".*\nonly \w+: [^\n]*/(link|file) ', reason: a symbolic link is followed}
 
 package_facts:
   arguments:
@@ -527,6 +538,8 @@ iptables:
   - [{jump: ACCEPT}, {jump: DROP}, {jump: LOG, log_prefix: 'a b', log_level: info}, {jump: REJECT, reject_with: tcp-reset}, {reject_with: icmp-port-unreachable}, {jump: RETURN, rule_num: '1'}, {}]
   - state: [~, present, absent]
   result: [r.changed]
+  on purpose:
+  - {pattern: '"action": "append".*\n.*when it has "rule_num"', reason: a position needs an insertion}
 
 authorized_key:
   diffs: true
@@ -642,7 +655,8 @@ archive:
   result: [r.changed, r.failed, r.state, r.archived | sort if r.archived is defined else '-', r.missing]
   on purpose:
   - {pattern: '/out(\.tgz)? contains', reason: "the bytes depend on the program that packs; ArchiveModuleTest compares the members"}
-  - {pattern: 'none.*Nothing to pack', reason: "nothing to pack is an error"}
+  - {pattern: '/none".*(Nothing to pack|\nr\d+.failed: Ansible false)', reason: "nothing to pack is an error"}
+  - {pattern: '"zip".*\nr\d+.archived .*; plumb .*/dir/sub", ', reason: the directories of a zip file are listed too}
 
 htpasswd:
   prepare: ['', '', "printf 'a:$apr1$saltsalt$pyWVQ4jY/rOcw0XSVYOIN0\\n# x\\nb:x\\n' >users", "printf 'b:x' >users"]
@@ -690,6 +704,8 @@ assemble:
   - backup: [~, ~, ~, true]
   - validate: [~, ~, ~, ~, grep -q a %s]
   result: [r.changed, r.checksum]
+  on purpose:
+  - {pattern: '/link".*\nonly \w+: [^\n]*/(link|file) ', reason: a symbolic link is followed}
 
 git_config:
   prepare: ['', "printf '[user]\\n\\tname = a b\\n[core]\\n\\teditor=vi\\n' >config", "printf '[user]\\n\\tname = a\\n\\tname = b\\n' >config"]

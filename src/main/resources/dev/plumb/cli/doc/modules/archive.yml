@@ -13,6 +13,7 @@ differences:
   - The task fails if none of its paths exists.
   - "A `path` that is a symbolic link to a directory is refused; a link that a wildcard matches is packed as a link. `format: zip` refuses special files and names with line breaks."
   - It packs again if the archive would have other bytes, for example after a change of an owner.
+  - "`archived` also lists the directories of a zip file."
 examples: |
   - name: pack the uploads
     archive:

@@ -9,6 +9,7 @@ differences:
   - A byte order mark stays at the beginning of the file, and is no part of the first line.
   - With a `marker` without `{mark}`, the block is added once, not in every run; a changed block is added next to the old one.
   - Lines outside of the block keep their line endings, and bytes that are not UTF-8.
+  - A new block gets the line ending of the file.
 examples: |
   - name: hosts of the cluster
     blockinfile:

@@ -10,7 +10,7 @@ differences:
   - A value must be one line.
   - Only lines that the task is about change. Duplicates of other options, a missing last line ending and bytes that are not UTF-8 stay.
   - A new file begins with an empty line only in Ansible content. Outside it, an absent option without a value is removed even with `exclusive` off.
-  - The line of an empty value ends without a space.
+  - A line ends without spaces, also if its value is empty or ends with one.
 examples: |
   - name: a setting of PHP
     ini_file:

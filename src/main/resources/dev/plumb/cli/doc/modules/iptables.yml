@@ -3,6 +3,7 @@ notes:
     Single rules do not survive a boot, because their position among other programs' rules could not be restored. Use `iptables_chain`, or run `netfilter-persistent save` in a handler.
 differences:
   - "`source` and `destination` are one address or network, not a host name or a list: plumb must know whether a rule cuts its own connection."
+  - "`rule_num` without `action: insert` is an error."
 unsupported:
   ip_version=both: Use a loop over ipv4 and ipv6.
   policy=RETURN: iptables itself refuses it.

@@ -1,5 +1,6 @@
 differences:
   - All keys of the same type and marker are replaced. Ansible replaces the first one, even that of a `@cert-authority`. Ansible content gets a warning where that matters.
+  - A symbolic link at `path` stays, and its target is edited.
 examples: |
   - name: trust the key of a code host
     known_hosts:

@@ -10,6 +10,7 @@ differences:
   - A new line gets the line ending of the file.
   - A `line` of several lines is added once, not in every run.
   - A line ending at the end of `line` is ignored.
+  - Other lines keep their line endings, and bytes that are not UTF-8.
 examples: |
   - name: forbid logins with passwords
     lineinfile:

@@ -8,6 +8,7 @@ returns:
 differences:
   - A byte order mark stays at the beginning of the file, and is no part of the first line. A `regexp` that names `\ufeff` can remove it.
   - The mode is set also if `before` or `after` does not match.
+  - The file keeps its CRLF line endings.
 examples: |
   - name: another port in all configuration files
     replace:

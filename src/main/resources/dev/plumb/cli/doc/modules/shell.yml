@@ -8,6 +8,7 @@ differences:
   - "`unless` and `onlyif` are further guards, which a check evaluates too."
   - Unless the task sets `PATH`, the sbin directories are added to the `PATH` of the login.
   - "`raw` is the same module: no module needs Python on the host."
+  - The returned `cmd` keeps a backslash at the end of a line, and that line ending.
 examples: |
   - name: a line with pipes and redirections
     shell:
