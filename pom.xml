@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.plumb</groupId>
   <artifactId>plumb</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <name>plumb</name>
   <description>Agentless, declarative provisioning that keeps hosts in their declared state</description>
   <licenses>

@@ -9,7 +9,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
-    <plumb.version>0.7.0</plumb.version>
+    <plumb.version>0.8.0</plumb.version>
   </properties>
 
   <dependencies>

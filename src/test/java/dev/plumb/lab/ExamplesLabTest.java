@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExamplesLabTest {
 
   private static final Path TARGET = Path.of("target").toAbsolutePath();
-  private static final String VERSION = "0.7.0";
+  private static final String VERSION = "0.8.0";
 
   @TempDir static Path folder;
 
