@@ -2,9 +2,13 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.module.internal.ReservedNames;
+import dev.plumb.language.function.FunctionLibrary;
+import dev.plumb.language.function.JinjaPlugins;
+import dev.plumb.module.internal.YieldingNames;
+import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.playbook.PlaybookKeywords;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,10 +73,32 @@ class OwnNamesTest extends TeamFixture {
     assertThat(plumb(5, "check site.yml")).contains("Module name not available");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"library", "action_plugins"})
+  void passesOverAPluginWithAReservedName(String directory) {
+    at.write(
+        directory + "/copy",
+        onHost("#!/bin/sh\n# WANT_JSON\nprintf x >>~runs; echo '{\"changed\": true}'\n"));
+    declare("copy: {dest: ~copied, content: x}");
+
+    plumb(0, "apply site.yml --ansible-plugins");
+
+    assertThat(files()).contains("copied").doesNotContain("runs");
+  }
+
   @Test
-  void documentsNoKeywordOfARoleThatIsOnlyAParameter() {
-    assertThat(PlaybookKeywords.ROLE)
-        .filteredOn(name -> !ReservedNames.ROLE_KEYWORDS.contains(name))
-        .containsExactly("lookahead");
+  void reservesNoFurtherName() {
+    Stream<String> names =
+        Stream.of(
+                Modules.all().stream().flatMap(module -> module.info().names().stream()),
+                PlaybookKeywords.NAMES.stream(),
+                PlaybookKeywords.ROLE.stream(),
+                Stream.of(JinjaPlugins.Kind.values())
+                    .flatMap(kind -> FunctionLibrary.names(kind).stream()))
+            .flatMap(each -> each);
+
+    assertThat(names.filter(name -> !YieldingNames.contains(name)).count())
+        .as("A project may have a new name already: add it to YieldingNames")
+        .isEqualTo(525);
   }
 }

@@ -7,10 +7,11 @@ import dev.plumb.cli.option.ProjectSettings.ModuleLocations;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.PlumbModule;
-import dev.plumb.module.internal.ReservedNames;
+import dev.plumb.module.internal.YieldingNames;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.catalog.ModuleJars;
 import dev.plumb.project.catalog.Modules;
+import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.yamlmodule.DeclaredModules;
 import dev.plumb.transport.ControlMachine;
 import dev.plumb.value.Value;
@@ -100,8 +101,10 @@ public final class RunModules {
     if (directories.isEmpty() && locations.jars().isEmpty()) {
       return compiled;
     }
-    Set<String> reserved = new HashSet<>(ReservedNames.MODULES.all());
-    reserved.addAll(ReservedNames.KEYWORDS.all());
+    Set<String> reserved = new HashSet<>();
+    compiled.forEach(module -> reserved.addAll(module.info().names()));
+    reserved.addAll(PlaybookKeywords.NAMES);
+    reserved.removeIf(YieldingNames::contains);
     compiled.stream()
         .filter(module -> !Modules.isBuiltIn(module))
         .forEach(module -> reserved.addAll(module.info().names()));

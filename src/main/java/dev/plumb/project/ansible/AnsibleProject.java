@@ -224,9 +224,10 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   }
 
   @Override
-  public boolean hasOwnModule(String fullName) {
+  public boolean hasOwnModule(String fullName, boolean isReserved) {
     // Without plugins, plumb's module stands in for a copy of Ansible's in a directory library.
-    return (choice.plugins() || !fullName.startsWith("ansible.legacy.")) && modules.isOwn(fullName);
+    return (choice.plugins() || !fullName.startsWith("ansible.legacy."))
+        && modules.isOwn(fullName, isReserved);
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.plumb.project.ansible;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.module.internal.ReservedNames;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.YamlReader;
 import java.nio.file.Files;
@@ -174,10 +173,10 @@ final class ModuleFinder {
   /**
    * Returns whether a collection, or for {@code ansible.legacy} the project, has a module's file.
    */
-  boolean isOwn(String fullName) {
+  boolean isOwn(String fullName, boolean isReserved) {
     String name = BUILTIN.matcher(fullName).replaceFirst("");
     if (!name.contains(".")) {
-      return ReservedNames.MODULES.contains(name)
+      return isReserved
           ? own("modules", name).filter(locations::isSearchedByAnsible).isPresent()
           : own("modules", name).or(() -> own("action", name)).isPresent();
     }

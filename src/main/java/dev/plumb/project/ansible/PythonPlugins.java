@@ -5,7 +5,7 @@ import dev.plumb.json.JsonWriter;
 import dev.plumb.language.function.JinjaPlugins;
 import dev.plumb.language.function.Surroundings;
 import dev.plumb.language.function.python.PyValues;
-import dev.plumb.module.internal.ReservedNames;
+import dev.plumb.module.internal.YieldingNames;
 import dev.plumb.value.Value;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -149,14 +149,8 @@ final class PythonPlugins implements JinjaPlugins {
 
   @Override
   public boolean precedes(Kind kind, String name) {
-    ReservedNames reserved =
-        switch (kind) {
-          case FILTER -> ReservedNames.FILTERS;
-          case TEST -> ReservedNames.TESTS;
-          case LOOKUP -> ReservedNames.LOOKUPS;
-        };
     return enabled
-        && !reserved.contains(shortName(name))
+        && YieldingNames.contains(shortName(name))
         && name.matches("(ansible\\.legacy\\.)?\\w+")
         && !files(kind, name).isEmpty();
   }

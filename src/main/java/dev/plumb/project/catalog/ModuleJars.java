@@ -3,7 +3,7 @@ package dev.plumb.project.catalog;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.PlumbModule;
-import dev.plumb.module.internal.ReservedNames;
+import dev.plumb.module.internal.YieldingNames;
 import dev.plumb.value.FileTrust;
 import dev.plumb.value.Value;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class ModuleJars {
     ModuleJars loader = new ModuleJars(folder, user);
     List<PlumbModule<?, ?>> all = new ArrayList<>();
     modules.forEach(module -> loader.add(module, "plumb itself", Place.NONE, all));
-    loader.origins.keySet().retainAll(ReservedNames.MODULES.all());
+    loader.origins.keySet().removeIf(YieldingNames::contains);
     jars.forEach(jar -> loader.load(jar, all));
     loader.problems.throwIfErrors();
     return List.copyOf(all);

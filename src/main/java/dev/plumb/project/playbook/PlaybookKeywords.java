@@ -8,12 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The keywords of the playbook language, by context. Names and meanings are Ansible's; unsupported
  * keywords are listed for better errors.
  */
 public final class PlaybookKeywords {
+
+  /** The keywords of all contexts. */
+  public static final Set<String> NAMES =
+      KeywordList.ALL.stream().map(Keyword::name).collect(Collectors.toUnmodifiableSet());
 
   public static final Set<String> PLAY = of(Context.PLAY);
 

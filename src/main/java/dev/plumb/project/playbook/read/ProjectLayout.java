@@ -70,8 +70,10 @@ public interface ProjectLayout {
   /**
    * Returns whether a collection, or for {@code ansible.legacy} a directory {@code library}, has a
    * module that must run.
+   *
+   * @param isReserved whether plumb has a module of that name that does not yield
    */
-  default boolean hasOwnModule(String fullName) {
+  default boolean hasOwnModule(String fullName, boolean isReserved) {
     return false;
   }
 

@@ -6,7 +6,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.dialect.AnsibleRule;
-import dev.plumb.module.internal.ReservedNames;
+import dev.plumb.module.internal.YieldingNames;
 import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.Remedy;
 import dev.plumb.project.playbook.Role;
@@ -385,11 +385,11 @@ final class RoleReader {
         .replaceFirst(".*/", "");
   }
 
-  /** Returns an entry without the parameters that have the name of a newer keyword. */
+  /** Returns an entry without the parameters that have the name of a yielding keyword. */
   private static Fields keywords(Fields fields) {
     Set<String> params = new HashSet<>(fields.entries().map().keySet());
-    params.removeAll(ReservedNames.KEYWORDS.all());
-    // It was released as both. As a keyword it changes no result, so it can be both at once.
+    params.removeIf(key -> PlaybookKeywords.NAMES.contains(key) && !YieldingNames.contains(key));
+    // As a keyword it changes no result, so it can be both at once.
     if (fields.reportingErrorsTo(new Diagnostics()).flag("lookahead").isPresent()) {
       params.remove("lookahead");
     }
@@ -400,14 +400,15 @@ final class RoleReader {
   private static Value.Entries params(Fields fields) {
     Map<String, Value> params = new LinkedHashMap<>();
     Map<String, Place> places = new LinkedHashMap<>();
+    Set<String> reserved = new TreeSet<>(PlaybookKeywords.ROLE);
+    reserved.removeIf(YieldingNames::contains);
     for (Map.Entry<String, Value> entry : fields.entries().map().entrySet()) {
       String key = entry.getKey();
-      if (ReservedNames.ROLE_KEYWORDS.contains(key)) {
+      if (reserved.contains(key)) {
         continue;
       }
       Optional<String> notYet = PlaybookKeywords.unsupported(key).map(Remedy::text);
-      Optional<String> nearest =
-          DidYouMean.nearest(key, new TreeSet<>(ReservedNames.ROLE_KEYWORDS.all()));
+      Optional<String> nearest = DidYouMean.nearest(key, reserved);
       if (notYet.isPresent() && !fields.isAnsible()) {
         String underVars = " If it is a variable of the role, set it under \"vars\".";
         fields.reportUnsupported(key, (notYet.get() + underVars).strip());

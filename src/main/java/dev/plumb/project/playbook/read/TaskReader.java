@@ -10,7 +10,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.BuiltIn;
 import dev.plumb.module.internal.ChangesFacts;
 import dev.plumb.module.internal.MayEndPlay;
-import dev.plumb.module.internal.ReservedNames;
+import dev.plumb.module.internal.YieldingNames;
 import dev.plumb.project.playbook.Loop;
 import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.Retry;
@@ -262,12 +262,11 @@ final class TaskReader {
 
   /** Returns whether a keyword can also be the name of a project's module. */
   private static boolean isYieldingKeyword(String key) {
-    return PlaybookKeywords.TASK.contains(key) && !ReservedNames.KEYWORDS.contains(key);
+    return PlaybookKeywords.TASK.contains(key) && YieldingNames.contains(key);
   }
 
-  private boolean isYieldingModule(String name) {
-    return !ReservedNames.MODULES.contains(name)
-        && loading.modules().names().contains(name)
+  private boolean isBuiltIn(String name) {
+    return loading.modules().names().contains(name)
         && BuiltIn.hasSpec(loading.modules().find(name).orElseThrow().module().info().spec());
   }
 
@@ -525,8 +524,10 @@ final class TaskReader {
 
   /** Returns the full name of the project's own module, if Ansible would take that for a key. */
   private Optional<String> namesake(String key, InheritedKeywords around, Fields fields) {
+    String name = shortName(key);
+    boolean yields = YieldingNames.contains(name);
     if (!AnsibleRule.OWN_MODULES_FIRST.appliesTo(fields.language())
-        && !isYieldingModule(shortName(key))) {
+        && !(yields && isBuiltIn(name))) {
       return Optional.empty();
     }
     Stream<String> collections =
@@ -534,9 +535,9 @@ final class TaskReader {
             .takeWhile(each -> !each.equals("ansible.builtin"))
             .filter(each -> !PREFIXES.contains(each + "."));
     return (key.contains(".")
-            ? Stream.of(key).filter(name -> name.startsWith("ansible.legacy."))
+            ? Stream.of(key).filter(each -> each.startsWith("ansible.legacy."))
             : Stream.concat(collections, Stream.of("ansible.legacy")).map(each -> each + "." + key))
-        .filter(loading.layout()::hasOwnModule)
+        .filter(each -> loading.layout().hasOwnModule(each, !yields && isBuiltIn(name)))
         .findFirst();
   }
 
