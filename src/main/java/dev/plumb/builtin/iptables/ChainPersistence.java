@@ -5,7 +5,6 @@ import dev.plumb.change.FileText;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.TextFile;
-import dev.plumb.host.text.EarlierWording;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -69,16 +68,7 @@ record ChainPersistence(TextFile rules, TextFile unit, Enabled enabled) {
     Probe<Enabled> enabled =
         Probe.of(Command.of("systemctl", "is-enabled", NAME), ChainPersistence::readEnabled);
     return Probe.combine(
-        TextFile.probe(file(spec)).map(ChainPersistence::reworded),
-        TextFile.probe(UNIT).map(ChainPersistence::reworded),
-        enabled,
-        ChainPersistence::new);
-  }
-
-  static TextFile reworded(TextFile file) {
-    return file instanceof TextFile.Present(Bytes bytes)
-        ? new TextFile.Present(Bytes.utf8(EarlierWording.updated(bytes.utf8())))
-        : file;
+        TextFile.probe(file(spec)), TextFile.probe(UNIT), enabled, ChainPersistence::new);
   }
 
   private static Reading<Enabled> readEnabled(Exec.Exited ended) {

@@ -2,7 +2,6 @@ package dev.plumb.builtin.link;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
-import dev.plumb.host.text.EarlierWording;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -75,7 +74,7 @@ record LinkPersistence(
     Map<String, String> files = new LinkedHashMap<>();
     for (int i = 1; i < parts.length; i++) {
       int end = parts[i].indexOf('\n');
-      files.put(parts[i].substring(0, end), EarlierWording.updated(parts[i].substring(end + 1)));
+      files.put(parts[i].substring(0, end), parts[i].substring(end + 1));
     }
     NetworkManager by =
         switch (head.getFirst()) {

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.ModuleHarness;
+import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** A host with the files of the first release is in sync. */
+/** A host with the files of the first release keeps its rules. */
 class ReleasedChainFilesTest {
 
   private static String sample(String name) throws IOException {
@@ -18,18 +19,20 @@ class ReleasedChainFilesTest {
   }
 
   @Test
-  void rewritesNeitherUnitNorRules() throws IOException {
+  void writesBothFilesAgain() throws IOException {
     IptablesChainSpec spec = ModuleHarness.of(new IptablesChainModule()).read("{chain: INPUT}");
     String rules =
         "# Kept by plumb, module iptables_chain.\n"
             + spec.table().restoreText(spec.editsFromScratch());
     ChainPersistence found =
         new ChainPersistence(
-            ChainPersistence.reworded(new TextFile.Present(Bytes.utf8(rules))),
-            ChainPersistence.reworded(
-                new TextFile.Present(Bytes.utf8(sample("plumb-iptables.service")))),
+            new TextFile.Present(Bytes.utf8(rules)),
+            new TextFile.Present(Bytes.utf8(sample("plumb-iptables.service"))),
             ChainPersistence.Enabled.YES);
 
-    assertThat(found.changes(spec)).isEmpty();
+    assertThat(found.changes(spec).stream().flatMap(change -> change.steps().stream()))
+        .filteredOn(step -> !(step instanceof Step.Write))
+        .containsExactly(
+            Step.run("mkdir", "-p", "/etc/plumb/iptables"), Step.run("systemctl", "daemon-reload"));
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.builtin.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.change.Change;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import java.io.IOException;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A host with the files of the first release is in sync. */
+/** A host with the files of the first release keeps its links. */
 class ReleasedLinkFilesTest {
 
   private static String sample(String name) throws IOException {
@@ -19,7 +20,7 @@ class ReleasedLinkFilesTest {
   }
 
   @Test
-  void rewritesOnlyWhatDiffersInMoreThanItsWording() throws IOException {
+  void writesTheFilesAgainAndRemovesNone() throws IOException {
     String batch = "/etc/plumb/links/10-a.ip";
     String shown =
         "unit\nenabled\n=%s\n%s=%s\n# Kept by plumb.\nnetns add a\n"
@@ -33,7 +34,7 @@ class ReleasedLinkFilesTest {
             found.changes(
                 Map.of(LinkFiles.UNIT_PATH, LinkFiles.UNIT, batch, header + "netns add a\n"),
                 _ -> true))
-        .isEmpty();
-    assertThat(found.changes(Map.of(batch, header + "netns add b\n"), batch::equals)).hasSize(1);
+        .extracting(Change::after)
+        .containsExactly("as specified", "as specified");
   }
 }

@@ -29,7 +29,7 @@ public final class EtcdMemberModule
 
   @Override
   public Probe<HostState> probe(EtcdSpec spec) {
-    return MemberProbe.of(spec).map(found -> MemberConfig.reworded(found, spec));
+    return MemberProbe.of(spec).map(found -> MemberConfig.ignoringComments(found, spec));
   }
 
   @Override

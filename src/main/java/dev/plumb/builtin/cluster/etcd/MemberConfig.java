@@ -1,6 +1,6 @@
 package dev.plumb.builtin.cluster.etcd;
 
-import dev.plumb.host.text.EarlierWording;
+import dev.plumb.host.text.UnitText;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import java.util.Collection;
@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +30,10 @@ final class MemberConfig {
 
   /** The environment variable with the digest of the unit that started a process. */
   private static final String UNIT_DIGEST = "PLUMB_UNIT";
+
+  /** The part of a unit that its digest covers, and that digest. */
+  private static final Pattern DIGESTED =
+      Pattern.compile("(?s)(\\[Unit].*\n)#[^\n]*\nEnvironment=" + UNIT_DIGEST + "=(\\w+)");
 
   /** The settings that the module manages. */
   static final Set<String> MANAGED =
@@ -99,29 +105,29 @@ final class MemberConfig {
   }
 
   /**
-   * Returns the state with the files of an earlier release in today's wording. The digest in the
-   * unit covers its comments, so it changes with them, also in the running process.
+   * Returns the state with the wanted unit if plumb has written one that differs only in comments.
+   * The digest covers them, so the member would otherwise restart.
    */
-  static HostState reworded(HostState found, EtcdSpec spec) {
-    Optional<String> unit = found.unitFile();
-    Map<String, String> running = new TreeMap<>(found.environment());
-    String text = EarlierWording.updated(unit.orElse(""));
-    if (!text.equals(unit.orElse(""))) {
-      String wanted = unit(spec);
-      String earlier = environment("", text).getOrDefault(UNIT_DIGEST, "");
-      String now = environment("", wanted).getOrDefault(UNIT_DIGEST, "");
-      if (text.replace(UNIT_DIGEST + "=" + earlier, UNIT_DIGEST + "=" + now).equals(wanted)) {
-        unit = Optional.of(wanted);
-        running.replace(UNIT_DIGEST, earlier, now);
-      }
+  static HostState ignoringComments(HostState found, EtcdSpec spec) {
+    String unit = found.unitFile().orElse("");
+    String wanted = unit(spec);
+    String digest = environment("", wanted).getOrDefault(UNIT_DIGEST, "");
+    Matcher written = DIGESTED.matcher(unit);
+    if (!written.find()
+        || !digest(written.group(1)).equals(written.group(2))
+        || written.group(2).equals(digest)
+        || !UnitText.meanTheSame(unit.replace(written.group(2), digest), wanted)) {
+      return found;
     }
+    Map<String, String> running = new TreeMap<>(found.environment());
+    running.replace(UNIT_DIGEST, written.group(2), digest);
     return new HostState(
         found.version(),
         found.active(),
         found.enabled(),
         found.needsReload(),
-        unit,
-        found.settings().map(EarlierWording::updated),
+        Optional.of(wanted),
+        found.settings(),
         running,
         found.binaryReplaced(),
         found.data(),

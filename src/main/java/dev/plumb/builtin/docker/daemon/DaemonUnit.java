@@ -1,6 +1,5 @@
 package dev.plumb.builtin.docker.daemon;
 
-import dev.plumb.host.text.EarlierWording;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,7 +74,7 @@ record DaemonUnit(List<UnitFile> files, Map<String, String> variables) {
 
   private static void add(List<UnitFile> files, String path, StringBuilder text) {
     if (!path.isEmpty()) {
-      put(files, new UnitFile(path, EarlierWording.updated(text.toString().strip()) + "\n"));
+      put(files, new UnitFile(path, text.toString().strip() + "\n"));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.daemon;
 
+import dev.plumb.host.text.UnitText;
 import dev.plumb.builtin.docker.daemon.DaemonState.Installed;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -29,15 +30,17 @@ record DesiredConfig(Map<String, Value> settings, DaemonUnit unit) {
         new ArrayList<>(
             DaemonFlags.without(unit.ownCommandLine(), spec.keys().collect(Collectors.toSet())));
     words.addAll(DaemonFlags.write(spec.flags().get()));
-    return unit.with(
-        DaemonUnit.DROP_IN,
+    String text =
         """
         # Written by plumb: settings of dockerd on its command line.
         [Service]
         ExecStart=
         ExecStart=%s
         """
-            .formatted(SystemdWords.join(words)));
+            .formatted(SystemdWords.join(words));
+    return UnitText.meanTheSame(unit.text(DaemonUnit.DROP_IN).orElse(""), text)
+        ? unit
+        : unit.with(DaemonUnit.DROP_IN, text);
   }
 
   /** Returns the cluster store from either place. */

@@ -15,7 +15,7 @@ class ReleasedDropInTest {
   }
 
   @Test
-  void readsTheDropInAsTodays() throws IOException {
+  void keepsADropInThatDiffersOnlyInItsComment() throws IOException {
     String shown =
         "# /lib/systemd/system/docker.service\n[Service]\n# "
             + DaemonUnit.DROP_IN
