@@ -57,8 +57,9 @@ class MergeConflictTest {
 
   @Test
   void failsLintOnlyOnRequest() {
-    assertThat(plumb("lint --strict", "template", CONFLICT)).as(output).isZero();
+    assertThat(plumb("lint", "template", CONFLICT)).as(output).isZero();
     assertThat(output).contains("[conflict-markers]");
+    assertThat(plumb("lint --strict", "template", CONFLICT)).isEqualTo(5);
     assertThat(plumb("lint --fail-on-rule conflict-markers", "template", CONFLICT)).isEqualTo(5);
   }
 

@@ -163,7 +163,8 @@ class MisspeltVariablesTest {
     write("roles/web/defaults/main.yml", "web_port: 80\n");
     write("group_vars/all.yml", "web_prot: 81\n");
 
-    assertThat(plumb("lint", "--strict")).as(out.toString(StandardCharsets.UTF_8)).isZero();
+    assertThat(plumb("lint")).as(out.toString(StandardCharsets.UTF_8)).isZero();
+    assertThat(plumb("lint", "--strict")).isEqualTo(5);
     assertThat(plumb("lint", "--fail-on-rule", "misspelt-variable")).isEqualTo(5);
   }
 

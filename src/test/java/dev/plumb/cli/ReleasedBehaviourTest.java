@@ -64,8 +64,6 @@ class ReleasedBehaviourTest {
         - debug: {var: found.stat}
         """);
 
-    assertThat(project.output().contains("Warning: Destination keeps its permissions"))
-        .isEqualTo(!ansible);
     assertThat(mode("dest")).isEqualTo("rwxrwxrwx");
     assertThat(mode("dest/sub")).isEqualTo(ansible ? "rwxrwxrwx" : "rwx------");
     assertThat(mode("parent")).isEqualTo(ansible ? "rwx------" : "rwxr-xr-x");
@@ -121,7 +119,6 @@ class ReleasedBehaviourTest {
       server.stop(0);
     }
 
-    assertThat(project.output().contains("Warning: File named by the server")).isEqualTo(!ansible);
     String login = "Basic YTpi";
     assertThat(project.file(ansible ? "files/named.txt" : "files/login.txt"))
         .hasContent(ansible ? login : "none");
@@ -171,19 +168,15 @@ class ReleasedBehaviourTest {
   }
 
   @Test
-  void passesAStrictLintInSpiteOfAChangedMeaning() {
+  void acceptsTheNameChangedMeaningAsARule() {
     String site =
-        project.write(
-            "site.yml",
-            """
-            - hosts: all
-              tasks:
-                - debug: {msg: "${regex_findall('b', '[a-c&&[^a]]')}"}
-            """);
+        project.write("site.yml", "- hosts: all\n  tasks:\n    - ping: # noqa: changed-meaning\n");
 
-    assertThat(project.plumb("lint", site, "--strict")).as(project::output).isZero();
-    assertThat(project.output()).contains("[changed-meaning]");
-    assertThat(project.plumb("lint", site, "--fail-on-rule", "changed-meaning")).isEqualTo(5);
+    for (String option : new String[] {"--skip-rule", "--fail-on-rule"}) {
+      assertThat(project.plumb("lint", site, "--strict", option, "changed-meaning"))
+          .as(project::output)
+          .isZero();
+    }
   }
 
   @Test

@@ -51,10 +51,10 @@ class TemplateTrapsTest {
   }
 
   @Test
-  void failsOnlyOnRequestWhereTheWholeDefaultCanBeMeant() {
+  void reportsACalculationWhereTheWholeDefaultCanBeMeant() {
     String task = "- {debug: {msg: reached}, vars: {b: true, c: true}, when: 'a!b && c'}";
 
-    assertThat(lint(0, task, "--strict")).contains("(a!b) && c");
+    assertThat(lint(5, task, "--strict")).contains("(a!b) && c");
     lint(5, task, "--fail-on-rule", "default-in-calculation");
   }
 
@@ -69,11 +69,11 @@ class TemplateTrapsTest {
   }
 
   @Test
-  void findsSuchADefaultInATemplateFileAndFailsOnlyOnRequestForASum() {
+  void findsSuchADefaultInATemplateFileAndInASum() {
     project.write("templates/app.ftl", "a\n<#list [1] as i>\nport ${port!80 + i}\n</#list>\n");
     String task = "- template: {src: app.ftl, dest: /srv/app, mode: '0644'}";
 
-    assertThat(lint(0, task, "--strict")).contains("app.ftl:3:8", "(port!80)");
+    assertThat(lint(5, task, "--strict")).contains("app.ftl:3:8", "(port!80)");
     lint(5, task, "--fail-on-rule", "default-in-calculation");
   }
 

@@ -2,8 +2,6 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
-import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Place;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
@@ -21,7 +19,6 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.ShowsLines;
-import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
@@ -41,7 +38,6 @@ import java.util.Optional;
 public final class CopyModule
     implements TaskModule<CopySpec, CopyFound>,
         ChangesFiles<CopySpec>,
-        Warns<CopySpec, CopyFound>,
         Reversible<CopySpec, CopyFound>,
         ShowsLines<CopySpec, CopyFound>,
         Creation.Source<CopySpec, CopyFound> {
@@ -281,18 +277,6 @@ public final class CopyModule
                             ? onHost.path().value()
                             : src.name())));
     return result;
-  }
-
-  @Override
-  public List<Diagnostic> warnings(CopySpec spec, CopyFound found) {
-    return spec.src().orElse(null) instanceof FileSource.Folder folder
-            && new CopyTree(spec, folder).sparesDest(found)
-        ? List.of(
-            Diagnostic.warning(
-                "Destination keeps its permissions",
-                Place.NONE,
-                "The directory \"dest\" exists with another owner, group or mode than the task names. A copy of DIRECTORY/ leaves it so, because it could be /etc; plumb 0.1.0 changed it. Set its permissions with the module \"file\"."))
-        : List.of();
   }
 
   @Override

@@ -263,21 +263,6 @@ record CopyTree(
         .plan(now);
   }
 
-  /** Returns whether only the destination itself keeps permissions that differ from the task's. */
-  boolean sparesDest(CopyFound found) {
-    TargetFile dest = found.below().getFirst();
-    return source.contents()
-        && !AnsibleRule.COPY_KEEPS_DIRECTORIES.appliesTo(spec.language())
-        && dest.entry() instanceof FileEntry.Directory
-        && place(
-                spec.dest().path(),
-                FileSpec.State.DIRECTORY,
-                spec.directoryMode(),
-                Optional.empty(),
-                dest)
-            instanceof Plan.Needed;
-  }
-
   List<Thing> things(CopyFound found) {
     List<FileTree.Entry> entries = entries();
     return IntStream.range(0, found.below().size())

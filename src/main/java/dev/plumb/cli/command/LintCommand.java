@@ -57,6 +57,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -138,7 +139,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         Flags.using(
             "--skip-rule", () -> new SkippedRules(Set.copyOf(Flags.all(given, "--skip-rule")))),
         Flags.has(given, "--strict"),
-        Flags.all(given, "--fail-on-rule").stream().map(LintCommand::rule).toList(),
+        Flags.all(given, "--fail-on-rule").stream().flatMap(LintCommand::rule).toList(),
         Flags.has(given, "--list-tasks"));
   }
 
@@ -201,10 +202,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
           CertainFailures.onAnyHost(
               playbooks, modules, Wiring.templates(ControllerAccess.NONE, options.project())));
     }
-    // A new kind of finding must not fail --strict.
-    rendered.stream()
-        .filter(warning -> LintRule.of(warning).filter(rule -> !rule.isStrict()).isPresent())
-        .forEach(found::add);
+    rendered.stream().filter(warning -> LintRule.of(warning).isPresent()).forEach(found::add);
     found.removeIf(options.skipped()::contain);
     List<Diagnostic> sorted = new ArrayList<>(JinjaProblems.condensed(eachOnce(found)));
     sorted.sort(
@@ -366,13 +364,13 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
   }
 
   private static boolean failsFor(Diagnostic warning, Options options) {
-    return LintRule.of(warning)
-        .map(rule -> options.failing().contains(rule) || (options.strict() && rule.isStrict()))
-        .orElse(options.strict() && !ProblemKind.IGNORED_VARIABLES.matches(warning));
+    return options.strict() || LintRule.of(warning).filter(options.failing()::contains).isPresent();
   }
 
-  private static LintRule rule(String id) {
-    return LintRule.named(id)
-        .orElseThrow(() -> new BadInputException("Unknown rule", LintRule.unknown(id)));
+  private static Stream<LintRule> rule(String id) {
+    if (!LintRule.isAccepted(id)) {
+      throw new BadInputException("Unknown rule", LintRule.unknown(id));
+    }
+    return LintRule.named(id).stream();
   }
 }

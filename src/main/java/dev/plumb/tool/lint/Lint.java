@@ -143,7 +143,6 @@ public final class Lint {
     unused(play.vars(), usage);
     secrets(play.vars());
     quotes(play.vars());
-    changedMeanings(play.vars());
     quotes(play.hosts());
     unusedHandlers(play);
     Set<String> registered =
@@ -200,8 +199,6 @@ public final class Lint {
       args.get("mode").ifPresent(this::decimalMode);
       args.get("directory_mode").ifPresent(this::decimalMode);
     }
-    changedMeanings(args);
-    task.inherited().when().forEach(when -> changedMeanings(when.expression()));
     if (task.has(ModuleTrait.TAKES_COMMAND_LINE)) {
       new CommandRules(replacement, (rule, text) -> warn(rule, task.location().module(), text))
           .check(task, args, handler, registered);
@@ -288,10 +285,6 @@ public final class Lint {
     values.forEach(this::quotes);
     found.addAll(UntranslatedParts.in(values.stream().map(Value::place)));
     return List.copyOf(found);
-  }
-
-  private void changedMeanings(Value value) {
-    ChangedMeanings.find(value, (place, advice) -> warn(LintRule.CHANGED_MEANING, place, advice));
   }
 
   private void quotes(Value value) {

@@ -15,7 +15,6 @@ import java.util.Optional;
  */
 public enum LintRule {
   CERTAIN_FAILURE(ProblemKind.CERTAIN_FAILURE.summary()),
-  CHANGED_MEANING("Meaning has changed"),
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
   COMPARISON_IN_TAG(ProblemKind.COMPARISON_IN_TAG),
   CONFLICT_MARKERS(ConflictMarkers.SUMMARY),
@@ -66,34 +65,14 @@ public enum LintRule {
         : ProblemKind.among(List.of(values()), LintRule::summary, problem);
   }
 
-  /**
-   * Returns whether {@code --strict} fails for this rule. A new rule must not fail a job that
-   * passed, unless that job has let a wrong result through.
-   */
-  public boolean isStrict() {
-    return switch (this) {
-      case COMMAND_INSTEAD_OF_MODULE,
-          CRLF_TEMPLATE,
-          DECIMAL_MODE,
-          DEFAULT_IN_CONDITION,
-          JINJA,
-          LITERAL_SECRET,
-          MISSING_MODE,
-          NO_CHANGED_WHEN,
-          PACKAGE_LATEST,
-          RISKY_SHELL_PIPE,
-          SHADOWED_VARIABLE,
-          TYPOGRAPHIC_QUOTES,
-          UNSTABLE_TEMPLATE,
-          UNUSED ->
-          true;
-      default -> false;
-    };
-  }
-
   /** Returns the rule with a name. */
   public static Optional<LintRule> named(String id) {
     return Arrays.stream(values()).filter(rule -> rule.id().equals(id)).findFirst();
+  }
+
+  /** Returns whether an option or a comment can have this name, which need not have a rule. */
+  public static boolean isAccepted(String id) {
+    return named(id).isPresent() || id.equals("changed-meaning");
   }
 
   /** Returns what is wrong with the name of a rule that does not exist. */

@@ -48,7 +48,7 @@ public record SkippedRules(Set<String> everywhere) {
     everywhere = Set.copyOf(everywhere);
     List<Diagnostic> unknown =
         everywhere.stream()
-            .filter(name -> LintRule.named(name).isEmpty())
+            .filter(name -> !LintRule.isAccepted(name))
             .sorted()
             .map(name -> Diagnostic.error("Unknown rule", LintRule.unknown(name)))
             .toList();
@@ -107,7 +107,7 @@ public record SkippedRules(Set<String> everywhere) {
       List<String> lines = source.lines();
       for (int i = 0; i < lines.size(); i++) {
         for (String name : names(lines.get(i))) {
-          if (LintRule.named(name).isEmpty() && !OTHERS.contains(name.replaceFirst("\\[.*", ""))) {
+          if (!LintRule.isAccepted(name) && !OTHERS.contains(name.replaceFirst("\\[.*", ""))) {
             int column = lines.get(i).lastIndexOf(name) + 1;
             Place place = new Place(source, i + 1, column, name.length());
             problems.add(Diagnostic.error("Unknown rule", place, LintRule.unknown(name)));
