@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 record SealedUnit(Unit unit, RunKey key, Map<String, Value> keys) {
 
-  /** The format of messages; those of plumb 0.1.0 have no number, and the format 1. */
+  /** The format of messages. One without a number has the format 1. */
   private static final int FORMAT = 2;
 
   private static final String FORMAT_FIELD = "plumb_fleet";
@@ -77,6 +77,10 @@ record SealedUnit(Unit unit, RunKey key, Map<String, Value> keys) {
       throw refused(
           "It has the format %s of a newer plumb; this one reads formats up to %d. Upgrade plumb."
               .formatted(format, FORMAT));
+    }
+    if (Integer.parseInt(format) < FORMAT) {
+      throw refused(
+          "It has the format %s of an older plumb. Start the run again.".formatted(format));
     }
     Map<String, Value> keys =
         fields

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param endPlay the play after its last one
  * @param hosts a pattern that limits the plays; empty for all hosts
  * @param answers what the user typed, as text of the prompt and answer, in order
- * @param submitter describes its machine and checkout; empty in units of plumb 0.3.0 and older
+ * @param submitter describes its machine and checkout
  */
 public record Unit(
     String run,
@@ -112,6 +112,9 @@ public record Unit(
     Value.Entries fields =
         JsonReader.readObject(json)
             .orElseThrow(() -> new IllegalArgumentException("must be a JSON object"));
+    if (!(fields.get("submitter").orElse(null) instanceof Value.Entries submitter)) {
+      throw new IllegalArgumentException("must describe its submitter");
+    }
     return new Unit(
         text(fields, "run"),
         Integer.parseInt(text(fields, "number")),
@@ -125,9 +128,7 @@ public record Unit(
         Integer.parseInt(text(fields, "end_play")),
         text(fields, "hosts"),
         answers(texts(fields, "answers")),
-        fields.get("submitter").orElse(null) instanceof Value.Entries known
-            ? known
-            : Value.Entries.EMPTY);
+        submitter);
   }
 
   private static List<Answer> answers(List<String> texts) {

@@ -16,11 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BundleTest {
 
@@ -122,33 +123,13 @@ class BundleTest {
         .hasMessageContaining("not valid");
   }
 
-  @Test
-  void decryptsTheKeyOfARunOfTheLastRelease() throws IOException {
-    Path samples = Path.of("src/test/resources/released/fleet");
-    FleetKey worker = FleetKey.at(samples.resolve("worker.key"), FleetKey.DECRYPTS, "");
-    List<String> lines = Files.readAllLines(samples.resolve("run-key"));
+  @ParameterizedTest
+  @CsvSource({"{}, format 1 of an older plumb", "{\"plumb_fleet\":3}, format 3 of a newer plumb"})
+  void refusesARunOfAnotherFormat(String body, String message) {
+    FleetKey worker = FleetKey.at(folder.resolve("worker.key"), FleetKey.DECRYPTS, "");
 
-    RunKey key = RunKey.decrypt(lines.getFirst(), worker).orElseThrow();
-
-    assertThat(key.decrypt(Base64.getDecoder().decode(lines.getLast()), "unit"))
-        .hasValue("a unit".getBytes(StandardCharsets.UTF_8));
-  }
-
-  @Test
-  void opensARunOfTheLastReleaseButNoneOfANewerFormat() throws IOException {
-    Path samples = Path.of("src/test/resources/released/fleet");
-    FleetKey worker = FleetKey.at(samples.resolve("run-worker.key"), FleetKey.DECRYPTS, "");
-
-    SealedUnit run = SealedUnit.decrypt(Files.readAllBytes(samples.resolve("run.json")), worker);
-
-    assertThat(run.unit().version()).isEqualTo("0.1.0");
-    assertThat(run.unit().playbooks()).containsExactly("site.yml");
-    byte[] newer =
-        new String(run.body(), StandardCharsets.UTF_8)
-            .replace("\"plumb_fleet\":2", "\"plumb_fleet\":3")
-            .getBytes(StandardCharsets.UTF_8);
-    assertThatThrownBy(() -> SealedUnit.decrypt(newer, worker))
-        .hasMessageContaining("the format 3 of a newer plumb");
+    assertThatThrownBy(() -> SealedUnit.decrypt(body.getBytes(StandardCharsets.UTF_8), worker))
+        .hasMessageContaining(message);
   }
 
   @Test

@@ -26,7 +26,6 @@ import dev.plumb.process.Prompter;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
-import dev.plumb.tool.history.GitCheckout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
     SubmitterFacts submitter = new SubmitterFacts(attempt.unit().submitter());
     // A worker runs one unit at a time.
     TimeZone own = TimeZone.getDefault();
-    TimeZone.setDefault(submitter.timeZone().orElse(own));
+    TimeZone.setDefault(submitter.timeZone());
     try {
       return run(attempt, submitter);
     } finally {
@@ -100,19 +99,14 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
             hosts,
             access);
     attempt.interruption().onRequest(engine::interrupt);
-    Optional<GitCheckout> checkout = submitter.checkout(playbooks, access.paths());
     return engine.run(
         plays(playbooks, unit),
         inventory,
         locking(submitter.withVariables(hosts.run()), attempt)
-            .with(
-                checkout.isPresent()
-                    ? records(hosts.run().records(), playbooks, attempt)
-                    : RecordOptions.NONE),
+            .with(records(hosts.run().records(), playbooks, attempt)),
         RunHooks.NONE
             .withJournal(attempt.actions())
-            .recording(
-                checkout.orElseGet(() -> new GitCheckout(playbooks, environment).inFleet())));
+            .recording(submitter.checkout(playbooks, access.paths())));
   }
 
   /** Only all plays together show what a playbook declares. */

@@ -112,11 +112,7 @@ record FleetSubmitter(
                     new ProjectAccess(
                         machine,
                         new ProjectCopy(
-                            folder,
-                            folder,
-                            bundle.omitted(),
-                            Optional.of(bundle.attributes()),
-                            needs),
+                            folder, folder, bundle.omitted(), bundle.attributes(), needs),
                         machine.hostName()));
     UnitWords words = new UnitWords(hosts, access.paths());
     List<String> command = words.words(options);

@@ -12,16 +12,11 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.TreeMap;
 
-/**
- * What each unit carries of the machine and the checkout that started its run.
- *
- * @param fields empty in a unit of plumb 0.3.0 or older
- */
+/** What each unit carries of the machine and the checkout that started its run. */
 public record SubmitterFacts(Value.Entries fields) {
   /** Variables that describe the command line, which is another one on a worker. */
   private static final Set<String> VARIABLES =
@@ -44,12 +39,12 @@ public record SubmitterFacts(Value.Entries fields) {
             checkout));
   }
 
-  private Optional<String> text(String name) {
-    return fields.get(name).map(Value::toString);
+  private String text(String name) {
+    return fields.get(name).orElseThrow().toString();
   }
 
-  private Optional<Value.Entries> object(String name) {
-    return fields.get(name).map(Value.Entries.class::cast);
+  private Value.Entries object(String name) {
+    return (Value.Entries) fields.get(name).orElseThrow();
   }
 
   /**
@@ -60,32 +55,25 @@ public record SubmitterFacts(Value.Entries fields) {
         machine,
         new ProjectCopy(
             unpacked,
-            text("directory").map(Path::of).orElse(unpacked),
+            Path.of(text("directory")),
             Bundle.omittedFrom(unpacked),
             Bundle.attributesIn(unpacked),
             _ -> {}),
-        text("host").orElse(""));
+        text("host"));
   }
 
-  public Optional<TimeZone> timeZone() {
-    return text("time_zone").map(ZoneId::of).map(TimeZone::getTimeZone);
+  public TimeZone timeZone() {
+    return TimeZone.getTimeZone(ZoneId.of(text("time_zone")));
   }
 
   public RunOptions withVariables(RunOptions options) {
     Map<String, Value> defaults = new HashMap<>(options.variables().defaults());
-    object("variables")
-        .ifPresent(
-            submitted -> {
-              defaults.keySet().removeAll(VARIABLES);
-              defaults.putAll(submitted.map());
-            });
+    defaults.keySet().removeAll(VARIABLES);
+    defaults.putAll(object("variables").map());
     return options.with(options.variables().withDefaults(defaults));
   }
 
-  public Optional<GitCheckout> checkout(List<Playbook> playbooks, ProjectCopy copy) {
-    return object("checkout")
-        .map(
-            described ->
-                new GitCheckout(playbooks, described, Bundle.historyOf(copy.folder()), copy));
+  public GitCheckout checkout(List<Playbook> playbooks, ProjectCopy copy) {
+    return new GitCheckout(playbooks, object("checkout"), Bundle.historyOf(copy.folder()), copy);
   }
 }

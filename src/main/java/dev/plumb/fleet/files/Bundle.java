@@ -82,18 +82,17 @@ public record Bundle(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  public static Optional<Value.Entries> attributesIn(Path unpacked) {
-    return JsonReader.readObject(attachment(unpacked.resolve(ATTRIBUTES)));
+  public static Value.Entries attributesIn(Path unpacked) {
+    return JsonReader.readObject(attachment(unpacked.resolve(ATTRIBUTES))).orElseThrow();
   }
 
   public static String historyOf(Path unpacked) {
     return attachment(unpacked.resolve(HISTORY));
   }
 
-  /** Bundles of plumb 0.3.0 and older have none. */
   private static String attachment(Path file) {
     try {
-      return Files.exists(file) ? Files.readString(file) : "";
+      return Files.readString(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

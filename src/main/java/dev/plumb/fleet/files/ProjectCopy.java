@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,15 +21,14 @@ import java.util.stream.Collectors;
  * @param folder where this process has the files
  * @param origin where the submitter has them
  * @param omitted the relative paths that exist only there
- * @param submitted the attributes of the files there; empty in a run of plumb 0.3.0 or older, which
- *     continues with those of the copy
+ * @param submitted the attributes of the files there
  * @param refusals receives each error too, because the caller may hide it
  */
 public record ProjectCopy(
     Path folder,
     Path origin,
     NavigableSet<String> omitted,
-    Optional<Value.Entries> submitted,
+    Value.Entries submitted,
     Consumer<Diagnostic> refusals)
     implements ControlPaths {
 
@@ -95,9 +93,6 @@ public record ProjectCopy(
   @Override
   public Value.Entries attributes(Path path) throws IOException {
     Path local = locate(path);
-    if (submitted.isEmpty()) {
-      return LOCAL.attributes(local);
-    }
     Path name =
         folder
             .toRealPath()
@@ -105,7 +100,6 @@ public record ProjectCopy(
             .resolve(local.getFileName());
     return (Value.Entries)
         submitted
-            .get()
             .get(name.toString())
             .orElseThrow(() -> unavailable("the owner and times of " + absolute(path)));
   }

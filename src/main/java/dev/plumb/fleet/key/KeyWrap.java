@@ -7,19 +7,12 @@ import java.security.interfaces.XECPrivateKey;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
-import javax.crypto.Cipher;
-import javax.crypto.KDF;
-import javax.crypto.KeyAgreement;
-import javax.crypto.SecretKey;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.HKDFParameterSpec;
 import org.bouncycastle.crypto.InvalidCipherTextException;
 import org.bouncycastle.crypto.hpke.HPKE;
 
 /** Encrypts a key for one worker with HPKE (RFC 9180): X25519, HKDF-SHA256 and AES-256-GCM. */
 final class KeyWrap {
 
-  /** Version 1 has no prefix. */
   private static final String PREFIX = "hpke:";
 
   private static final byte[] INFO = "plumb run key".getBytes(StandardCharsets.US_ASCII);
@@ -27,9 +20,6 @@ final class KeyWrap {
 
   /** The size of an X25519 key without the header of its X.509 encoding. */
   private static final int RAW_KEY = 32;
-
-  private static final int ENCODED_KEY = 44;
-  private static final int NONCE = 12;
 
   private KeyWrap() {}
 
@@ -62,7 +52,7 @@ final class KeyWrap {
   /** Returns nothing if the key was wrapped for another worker, or is damaged. */
   static Optional<byte[]> unwrap(String wrapped, FleetKey worker) throws GeneralSecurityException {
     if (!wrapped.startsWith(PREFIX)) {
-      return unwrapVersion1(Base64.getDecoder().decode(wrapped), worker);
+      return Optional.empty();
     }
     byte[] both = Base64.getDecoder().decode(wrapped.substring(PREFIX.length()));
     if (both.length <= RAW_KEY) {
@@ -84,30 +74,5 @@ final class KeyWrap {
     } catch (InvalidCipherTextException | IllegalStateException _) {
       return Optional.empty();
     }
-  }
-
-  /** Reads what plumb 0.1.0 left on a broker: an ephemeral key, a nonce and the ciphertext. */
-  private static Optional<byte[]> unwrapVersion1(byte[] wrapped, FleetKey worker)
-      throws GeneralSecurityException {
-    int start = ENCODED_KEY + NONCE;
-    if (wrapped.length <= start) {
-      return Optional.empty();
-    }
-    String ephemeral = Base64.getEncoder().encodeToString(Arrays.copyOf(wrapped, ENCODED_KEY));
-    KeyAgreement agreement = KeyAgreement.getInstance(FleetKey.DECRYPTS);
-    agreement.init(worker.privateKey());
-    agreement.doPhase(FleetKey.decode(FleetKey.DECRYPTS, ephemeral), true);
-    byte[] info = (ephemeral + " " + worker.publicKey()).getBytes(StandardCharsets.US_ASCII);
-    SecretKey derived =
-        KDF.getInstance("HKDF-SHA256")
-            .deriveKey(
-                "AES",
-                HKDFParameterSpec.ofExtract()
-                    .addIKM(agreement.generateSecret())
-                    .thenExpand(info, 32));
-    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-    cipher.init(
-        Cipher.DECRYPT_MODE, derived, new GCMParameterSpec(128, wrapped, ENCODED_KEY, NONCE));
-    return Optional.of(cipher.doFinal(wrapped, start, wrapped.length - start));
   }
 }

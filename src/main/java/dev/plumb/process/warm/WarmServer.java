@@ -10,9 +10,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.net.URLConnection;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,9 +54,6 @@ public final class WarmServer implements Prompter {
   /** The next command may come before the last one has released the server. */
   private static final long RELEASE_MILLIS = 100;
 
-  /** What ends a server of plumb 0.1.0, which listens on a socket. */
-  private static final byte[] STOP_OF_SOCKETS = {10, 0, 0, 0, 0};
-
   private final ProcessEnvironment own;
   private final ToIntBiFunction<ProcessEnvironment, String[]> plumb;
   private final WarmSetting setting;
@@ -101,12 +95,6 @@ public final class WarmServer implements Prompter {
       // Opened also for reading, it does not wait for a server that was killed.
       try (RandomAccessFile calls = new RandomAccessFile(WarmAddress.calls(stem).toFile(), "rw")) {
         calls.write((STOP + "\n").getBytes(StandardCharsets.UTF_8));
-      }
-    } else {
-      try (SocketChannel server = SocketChannel.open(UnixDomainSocketAddress.of(stem))) {
-        server.write(ByteBuffer.wrap(STOP_OF_SOCKETS));
-      } catch (IOException _) {
-        // It was killed.
       }
     }
     Files.deleteIfExists(address);

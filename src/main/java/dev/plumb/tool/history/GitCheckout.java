@@ -221,12 +221,6 @@ public final class GitCheckout implements ProjectCheckout {
     return Optional.empty();
   }
 
-  /** Returns the checkout for a unit of plumb 0.3.0 or older, which does not name its project. */
-  public GitCheckout inFleet() {
-    identities = List.of("fleet");
-    return this;
-  }
-
   /** Returns the directory to which the names of playbooks are relative. */
   public Path root() {
     return root;
