@@ -18,18 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Marker files on a host for handlers that are still to run.
  *
  * <p>A marker is written before the change that notifies the handler and removed after the handler
- * ran, so that the next run catches up if this one dies in between. It consists of two files in a
- * directory that the user who makes the change can write:
- *
- * <pre>
- * NAME               all that an older plumb reads. If it is empty, such a plumb has written it
- * NAME_PLACE@OWNER   its content is the owner; {@link MarkerOwners} explains both
- * </pre>
+ * ran, so that the next run catches up if this one dies in between. It is a file in a directory
+ * that the user who makes the change can write. Its name is {@code NAME_PLACE@OWNER} and its
+ * content the owner; {@link MarkerOwners} explains both. An empty file {@code NAME} has no owner.
+ * Hosts can also have such a file with content, which only accompanies a marker and goes with it.
  */
 public final class HandlerMarkers {
 
@@ -105,8 +103,8 @@ public final class HandlerMarkers {
   /**
    * Writes files of markers, and prints the names of the new ones. Nobody else may write any.
    *
-   * <p>The status is always 0: a full disk must not prevent the change that frees it. A file with a
-   * place counts even without its content. A mere name would then be for anybody, so it is removed.
+   * <p>The status is always 0: a full disk must not prevent the change that frees it. A file counts
+   * even without its content.
    *
    * @param notes their names, each of which a space and the content can follow
    */
@@ -116,7 +114,7 @@ public final class HandlerMarkers {
             + FIND_FOLDER
             + "umask 022; mkdir -p \"$d\" && cd \"$d\" && chmod go-w . || { echo /; exit; }; "
             + "for a; do n=${a%% *}; [ ! -e \"$n\" ] || continue; printf %s \"${a#\"$n\"}\" >\"$n\" || "
-            + "case $n in *@*) [ -e \"$n\" ] || n=/;; *) rm -f -- \"$n\";; esac; printf '%s\\n' \"$n\"; done",
+            + "[ -e \"$n\" ] || n=/; printf '%s\\n' \"$n\"; done",
         notes);
   }
 
@@ -134,6 +132,8 @@ public final class HandlerMarkers {
     return steps.markers().stream()
         .flatMap(step -> ((Step.Run) step).command().words().stream().skip(first))
         .map(note -> note.split("[ @]", 2)[0])
+        .flatMap(marker -> Stream.of(marker, name(marker)))
+        .distinct()
         .toList();
   }
 

@@ -142,10 +142,7 @@ public final class HostHandlers {
 
   /** Returns the files of a marker that this run, not an earlier one, has left. */
   public List<String> ownFiles(String marker) {
-    return ownMarkers.stream()
-        .filter(file -> file.startsWith(marker) || file.equals(HandlerMarkers.name(marker)))
-        .sorted()
-        .toList();
+    return ownMarkers.stream().filter(file -> file.startsWith(marker)).sorted().toList();
   }
 
   void noteOrigin(TaskInstance handler, boolean isDrift) {

@@ -254,13 +254,7 @@ public final class MarkerOwners {
     }
     String content = content(host);
     String id = id(content);
-    return markers.stream()
-        .flatMap(
-            marker ->
-                Stream.of(
-                    marker + "@" + id + " " + content, HandlerMarkers.name(marker) + " owned"))
-        .distinct()
-        .toList();
+    return markers.stream().map(marker -> marker + "@" + id + " " + content).distinct().toList();
   }
 
   /**
