@@ -4,7 +4,6 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -45,10 +44,10 @@ record FileObstacles(String attributes, String entry, String folder, Optional<Li
   private static final Pattern ABOUT_OWNER =
       Pattern.compile("There is no (user|group) |Only root can give ");
 
-  /** Is in every version of {@link PlacementFunctions#ENTER}, also those compiled into a jar. */
+  /** Is in each program that includes enter.sh. */
   private static final String DEFINES_ENTER = "\nenter() {\n";
 
-  /** How programs use {@link PlacementFunctions#ENTER} to create what is missing of a path. */
+  /** How programs use enter.sh to create what is missing of a path. */
   private static final Pattern CREATES_FOLDERS = Pattern.compile("visit \"[^\"]+\" ");
 
   private static final ShellScript SCRIPT =

@@ -16,6 +16,8 @@ public record ResourceUse(Resource resource, Access access, Map<String, Object> 
   public enum Access {
     /** Cannot work without it. */
     NEEDS,
+    /** Needs it, and any change of it can change the result. */
+    READS,
     /** Keeps it present, with its settings. */
     KEEPS,
     /** Keeps it absent. */
@@ -23,9 +25,6 @@ public record ResourceUse(Resource resource, Access access, Map<String, Object> 
     /** May create, change or remove it as a side effect, and does not depend on it. */
     AFFECTS
   }
-
-  /** Released modules switch over {@link Access}, so it cannot get a constant for this. */
-  private static final Map<String, Object> READS = Map.of("reads", true);
 
   public ResourceUse {
     settings = Map.copyOf(settings);
@@ -46,12 +45,17 @@ public record ResourceUse(Resource resource, Access access, Map<String, Object> 
 
   /** Returns the use of a task whose result depends on the whole state of a resource. */
   public static ResourceUse reading(Resource resource) {
-    return new ResourceUse(resource, Access.NEEDS, READS);
+    return of(Access.READS, resource);
   }
 
   /** Returns whether any change of the resource can change the result of the task. */
   public boolean reads() {
-    return access == Access.NEEDS && settings.equals(READS);
+    return access == Access.READS;
+  }
+
+  /** Returns whether the task depends on the resource and leaves it alone. */
+  public boolean needs() {
+    return access == Access.NEEDS || access == Access.READS;
   }
 
   /** Adds a setting, unless it is an empty {@link Optional} or the resource is not kept. */

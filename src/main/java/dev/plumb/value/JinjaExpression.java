@@ -58,12 +58,6 @@ public record JinjaExpression(String name, String text, int start) {
    * Returns an error if the playbook has the variable, otherwise a warning.
    *
    * @param file whether the text is a template file
-   */
-  public Diagnostic problem(boolean known, boolean file, Place place) {
-    return problem(known, file, place, Optional.empty());
-  }
-
-  /**
    * @param translation the same code in FreeMarker
    */
   public Diagnostic problem(

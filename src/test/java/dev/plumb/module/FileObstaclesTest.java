@@ -9,6 +9,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -145,7 +146,9 @@ class FileObstaclesTest {
     RemotePath list = RemotePath.of("/etc/fstab");
 
     for (String path : List.of("/srv/data", "/etc/fstab.d", "/etc/fstab")) {
-      Step step = new Step.Run(Command.shell(PlacementFunctions.ENTER, path));
+      Step step =
+          new Step.Run(
+              Command.shell(ShellScript.of(PlacementFunctions.class, "enter.sh").text(), path));
       Plan<String> plan = Plan.of(List.of(Change.of("mounted", "no", "yes", step)), "");
 
       assertThat(readOnly.check(plan, list).equals(plan)).isNotEqualTo(path.equals("/etc/fstab"));

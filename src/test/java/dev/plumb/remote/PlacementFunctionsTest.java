@@ -25,10 +25,10 @@ class PlacementFunctionsTest {
         new ProcessBuilder(
                 "sh",
                 "-c",
-                PlacementFunctions.ENTER
-                    + PlacementFunctions.PLACE
+                ShellScript.of(PlacementFunctions.class, "enter.sh").text()
+                    + ShellScript.of(PlacementFunctions.class, "place.sh").text()
                     + "fill() { echo new; }\nreceived() { :; }\n%s\n".formatted(functions)
-                    + "q= v= n=\nplace \"$1/a\" 644 '' '' '' '' "
+                    + "old_digest= has_validation= into_mount_point=\nplace \"$1/a\" 644 '' '' '' '' "
                     + id,
                 "sh",
                 folder.toString())
@@ -81,7 +81,7 @@ class PlacementFunctionsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "scratch; : >file; cd ..; swap \"$s\"",
+        "scratch; : >file; cd ..; swap \"$stage_dir\"",
         "mkdir() { command mkdir \"$@\"; for x; do :; done; case $x in ./.plumb-*) swap \"$x\" ;; esac; }; scratch"
       })
   void keepsADirectoryThatTookTheNameOfTheScratchDirectory(String script, @TempDir Path folder)

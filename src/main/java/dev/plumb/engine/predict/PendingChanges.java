@@ -390,7 +390,7 @@ public final class PendingChanges implements ShowsVersions.Earlier {
             .map(use -> find(use, false, false, Set.of()));
     Stream<Optional<Dependency>> ofResources =
         footprint.resources().stream()
-            .filter(use -> use.access() == ResourceUse.Access.NEEDS)
+            .filter(use -> use.needs())
             .map(use -> resources.possibleProvider(use.resource()));
     return Stream.concat(ofPaths, ofResources)
         .flatMap(Optional::stream)

@@ -68,7 +68,7 @@ final class PendingResources {
     byResource
         .computeIfAbsent(PythonPackages.normal(use.resource()), _ -> new ArrayList<>())
         .add(pending);
-    if (use.access() != ResourceUse.Access.NEEDS) {
+    if (!use.needs()) {
       byKind.put(use.resource().kind(), pending);
     }
     if (use.access() == ResourceUse.Access.REMOVES) {
@@ -169,9 +169,7 @@ final class PendingResources {
   }
 
   private Optional<Pending> latest(Resource resource) {
-    return newestFirst(resource)
-        .filter(each -> each.use().access() != ResourceUse.Access.NEEDS)
-        .findFirst();
+    return newestFirst(resource).filter(each -> !each.use().needs()).findFirst();
   }
 
   /** Returns the pending change after which a task may no longer be in sync. */
@@ -179,7 +177,7 @@ final class PendingResources {
     for (ResourceUse use : impact.footprint().resources()) {
       Optional<Dependency> found =
           last(use, earlier -> disturbs(earlier, use)).or(() -> findIndirect(use));
-      if (found.isEmpty() && use.access() == ResourceUse.Access.NEEDS) {
+      if (found.isEmpty() && use.needs()) {
         found = possibleProvider(use.resource().number());
       }
       if (found.isEmpty()
@@ -230,7 +228,7 @@ final class PendingResources {
   private static boolean disturbs(ResourceUse earlier, ResourceUse use) {
     return switch (use.access()) {
       case AFFECTS -> false;
-      case NEEDS ->
+      case NEEDS, READS ->
           earlier.access() == ResourceUse.Access.REMOVES
               || earlier.access() == ResourceUse.Access.AFFECTS;
       case KEEPS -> earlier.access() == ResourceUse.Access.AFFECTS || contradicts(earlier, use);

@@ -7,7 +7,6 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
-import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.value.RemotePath;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class ObservedChanges {
       Footprint footprint =
           call.module() instanceof ClusterModule ? addOutputs(task, call) : call.footprint();
       footprint.resources().stream()
-          .filter(use -> use.access() != ResourceUse.Access.NEEDS)
+          .filter(use -> !use.needs())
           .forEach(use -> add(use.resource(), call));
     }
     return outcome;

@@ -1,7 +1,6 @@
 package dev.plumb.host.files;
 
 import dev.plumb.remote.Command;
-import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.value.FileMode;
 import java.util.ArrayList;
@@ -18,9 +17,6 @@ public final class PlacementScript {
 
   private static final ShellScript FUNCTIONS =
       ShellScript.of(PlacementScript.class, "placement-functions.sh");
-
-  private static final ShellScript CHECK =
-      ShellScript.of(PlacementScript.class, "placement-check.sh");
 
   private static final String MAIN =
       """
@@ -41,26 +37,6 @@ public final class PlacementScript {
    */
   public static Command withHooks(
       String name, String hooks, String source, FileOptions options, Optional<FileMode> mode) {
-    return build(name, FUNCTIONS.text() + hooks, source, options, mode);
-  }
-
-  /**
-   * As {@link #withHooks}, for hooks that use the variable names of {@link PlacementFunctions}: the
-   * staged file is {@code "$t"}.
-   */
-  public static Command command(
-      String name, String hooks, String source, FileOptions options, Optional<FileMode> mode) {
-    String functions =
-        PlacementFunctions.ENTER
-            + PlacementFunctions.PLACE
-            + CHECK.text()
-            + hooks
-            + "source=$1 dest=$2 v= q= n=$PLUMB_INTO_MOUNT_POINT\n";
-    return build(name, functions, source, options, mode);
-  }
-
-  private static Command build(
-      String name, String functions, String source, FileOptions options, Optional<FileMode> mode) {
     List<String> arguments = new ArrayList<>(List.of(source, options.path().value()));
     options.validate().ifPresent(validate -> arguments.addAll(validate.command().words()));
     Map<String, String> environment = new TreeMap<>();
@@ -70,7 +46,7 @@ public final class PlacementScript {
     environment.put("PLUMB_BACKUP", options.write().backup() ? "yes" : "");
     environment.put("PLUMB_FOLLOW", options.follow() ? "yes" : "");
     environment.put("PLUMB_INTO_MOUNT_POINT", options.write().unsafeWrites() ? "yes" : "");
-    String program = "# " + name + "\n" + functions + MAIN;
+    String program = "# " + name + "\n" + FUNCTIONS.text() + hooks + MAIN;
     return Command.shell(program, arguments.toArray(String[]::new)).withEnvironment(environment);
   }
 }

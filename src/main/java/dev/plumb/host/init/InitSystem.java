@@ -40,12 +40,7 @@ public enum InitSystem {
     return valueOf(word.toUpperCase(Locale.ROOT));
   }
 
-  /** Returns the step that runs an action of a script, such as start. */
-  public Step run(String script, String action) {
-    return run(script, action, List.of());
-  }
-
-  /** As {@link #run(String, String)}, with further words for the script. */
+  /** Returns the step that runs an action of a script, such as start, with further words. */
   public Step run(String script, String action, List<String> arguments) {
     return new CommandBuilder(program, script, action).add(arguments.toArray(String[]::new)).step();
   }

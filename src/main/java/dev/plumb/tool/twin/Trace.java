@@ -10,7 +10,6 @@ import dev.plumb.engine.services.TaskEffect;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
-import dev.plumb.module.ResourceUse;
 import dev.plumb.module.outage.ServiceStatus;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Bytes;
@@ -110,7 +109,7 @@ final class Trace {
       }
     }
     for (var use : footprint.resources()) {
-      if (use.access() != ResourceUse.Access.NEEDS) {
+      if (!use.needs()) {
         resources.add(use.resource());
       }
       if (use.manages()

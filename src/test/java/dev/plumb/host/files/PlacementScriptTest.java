@@ -28,21 +28,6 @@ class PlacementScriptTest {
   }
 
   @Test
-  void givesHooksOfOtherJarsTheReleasedVariables() {
-    Path file = directory.resolve("conf");
-    String hooks =
-        """
-        fill() { echo "$source"; }
-        received() { echo "$a in $h" >>"$t"; }
-        """;
-
-    LocalModuleRunner.run(
-        PlacementScript.command("test", hooks, "new", validated(file), Optional.empty()));
-
-    assertThat(file).hasContent("new\nconf in " + directory);
-  }
-
-  @Test
   void keepsAMountPointAlsoAfterAValidation() throws Exception {
     Path file = Files.writeString(directory.resolve("conf"), "old\n");
     Path mounted = Files.writeString(directory.resolve("mounted"), "old\n");
