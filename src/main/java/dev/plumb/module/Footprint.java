@@ -34,10 +34,7 @@ public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Reach 
   /** The footprint of a task that reads and writes nothing. */
   public static final Footprint NONE = new Footprint(List.of(), List.of(), Reach.NAMED_FILES);
 
-  /**
-   * The footprint of a module that declares none. plumb then guesses one from the names of its
-   * arguments, its deprecated traits and the names of its changes.
-   */
+  /** The footprint of a module that declares none: a task may read and change anything. */
   public static final Footprint UNDECLARED = new Footprint(List.of(), List.of(), Reach.UNDECLARED);
 
   public Footprint {

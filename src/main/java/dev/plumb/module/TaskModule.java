@@ -63,8 +63,7 @@ public non-sealed interface TaskModule<S extends Record, T> extends PlumbModule<
   /**
    * Returns the paths, trees and named resources that a task reads and writes. Pure.
    *
-   * <p>Every module must override it. The default is deprecated, and exists for modules that were
-   * written without it: see {@link Footprint#UNDECLARED}.
+   * <p>By default, a task may read and change anything, so a check predicts little around it.
    */
   default Footprint footprint(S spec) {
     return Footprint.UNDECLARED;

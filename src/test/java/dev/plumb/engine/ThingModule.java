@@ -4,8 +4,11 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -65,13 +68,20 @@ public final class ThingModule implements TaskModule<ThingModule.Spec, ThingModu
   }
 
   @Override
-  @SuppressWarnings("deprecation") // Like a module of a released jar, it declares no footprint.
   public Set<ModuleTrait> traits(Value args) {
-    return args.toString().contains("renewed")
-        ? Set.of(ModuleTrait.COMPARES_STATES)
-        : args.toString().contains("file")
-            ? Set.of(ModuleTrait.CHANGES_ONLY_NAMED_FILES)
-            : Set.of();
+    return args.toString().contains("renewed") ? Set.of(ModuleTrait.COMPARES_STATES) : Set.of();
+  }
+
+  /** A thing with "file" in its arguments can share a request with others. */
+  @Override
+  public Footprint footprint(Spec spec) {
+    return (spec.name() + spec.value()).contains("file")
+        ? Footprint.NONE.with(Footprint.Reach.NOTHING_ELSE)
+        : Footprint.NONE
+            .with(Footprint.Reach.OTHER_FILES)
+            .with(
+                ResourceUse.of(Resource.of("thing", spec.name()), true)
+                    .with("value", spec.value()));
   }
 
   @Override

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,9 +35,8 @@ public final class Impact {
   private final Findings before;
   private final Findings after;
   private final Map<RemotePath, Set<Aspect>> changed = new LinkedHashMap<>();
-  private final BooleanSupplier guessedEmpty;
   private final List<Change> changes;
-  private final boolean isGuessed;
+  private final boolean onlyReads;
   private final Optional<Object> file;
   private final Optional<?> state;
 
@@ -60,22 +58,11 @@ public final class Impact {
         plan instanceof Plan.Needed<T>(_, T expected)
             ? module.findings(spec, expected)
             : Findings.NONE;
-    Footprint declared =
+    footprint =
         state.map(found -> module.footprint(spec, found)).orElseGet(() -> module.footprint(spec));
-    Optional<GuessedFootprint> guess =
-        declared.reach() == Footprint.Reach.UNDECLARED
-            ? Optional.of(new GuessedFootprint(call))
-            : Optional.empty();
-    footprint = guess.map(each -> each.footprint(changes)).orElse(declared);
-    guessedEmpty =
-        () ->
-            guess.isPresent()
-                && state.isPresent()
-                && guess.get().foundNothing(module.result(spec, state.get(), List.of()));
-
-    isGuessed = guess.isPresent();
+    onlyReads = call.hasReadOnlyModule() || module.onlyReads(spec);
     if (hasChanges() || state.isEmpty()) {
-      findChanged(guess.map(each -> each.aspects(changes)), state.isPresent());
+      findChanged(state.isPresent());
     }
   }
 
@@ -91,15 +78,11 @@ public final class Impact {
     return new Impact(call, module, Optional.empty(), Plan.inSync());
   }
 
-  private void findChanged(Optional<Set<Aspect>> guessed, boolean isPlanned) {
+  private void findChanged(boolean isPlanned) {
     List<PathUse> uses = footprint.paths().stream().filter(PathUse::changes).toList();
     for (PathUse use : uses) {
       Set<Aspect> aspects = EnumSet.noneOf(Aspect.class);
-      if (isPlanned) {
-        aspects.addAll(guessed.orElseGet(() -> compare(use)));
-      } else {
-        aspects.addAll(guessed.isPresent() ? Aspect.OF_ONE_PATH : possible(use));
-      }
+      aspects.addAll(isPlanned ? compare(use) : possible(use));
       boolean redirects =
           (use.access() == PathUse.Access.LINK || use.access() == PathUse.Access.REMOVES)
               && aspects.contains(Aspect.EXISTENCE);
@@ -110,7 +93,7 @@ public final class Impact {
     }
     for (FileText text : texts) {
       if (!changed.containsKey(text.path())) {
-        add(text.path(), guessed.orElse(Set.of(Aspect.PART_OF_CONTENT)));
+        add(text.path(), Set.of(Aspect.PART_OF_CONTENT));
       }
     }
     if (changed.isEmpty() && footprint.resources().stream().noneMatch(ResourceUse::manages)) {
@@ -174,7 +157,7 @@ public final class Impact {
   /** Returns whether the changes of other tasks can go in the same request. */
   public static <S extends Record, T> boolean canBeGrouped(
       ModuleCall<S, T> call, TaskModule<S, T> module) {
-    return unknown(call, module).footprint.reach() == Footprint.Reach.NOTHING_ELSE;
+    return module.footprint(call.spec()).reach() == Footprint.Reach.NOTHING_ELSE;
   }
 
   TaskInstance task() {
@@ -199,6 +182,16 @@ public final class Impact {
     return !changes.isEmpty();
   }
 
+  /** Returns whether the task would or may change something. */
+  boolean mayChange() {
+    return hasChanges()
+        || (state.isEmpty()
+            && !onlyReads
+            && (footprint.reach() != Footprint.Reach.NAMED_FILES
+                || !changed.isEmpty()
+                || footprint.resources().stream().anyMatch(use -> !use.needs())));
+  }
+
   /** Returns the new texts of files. */
   public List<FileText> texts() {
     return texts;
@@ -211,7 +204,7 @@ public final class Impact {
   /** Returns the paths that the task creates, each with whether it is a directory. */
   Map<RemotePath, Boolean> provided() {
     Map<RemotePath, Boolean> provided = new LinkedHashMap<>();
-    for (PathUse use : isGuessed ? List.<PathUse>of() : footprint.paths()) {
+    for (PathUse use : footprint.paths()) {
       boolean keeps =
           switch (use.access()) {
             case DIRECTORY, LINK -> true;
@@ -262,7 +255,7 @@ public final class Impact {
     Findings.Entry found = before.paths().get(use.path());
     return found != null
         ? found.type() == Findings.Type.MISSING
-        : use.access() == PathUse.Access.REMOVES || guessedEmpty.getAsBoolean();
+        : use.access() == PathUse.Access.REMOVES;
   }
 
   /** Returns whether the result of the task depends on what is below a path. */
@@ -302,7 +295,7 @@ public final class Impact {
 
   /** Returns whether its steps change only what tasks share, as a reload of systemd does. */
   boolean leavesOwnThings() {
-    return !isGuessed
+    return footprint.reach() != Footprint.Reach.UNDECLARED
         && changed.isEmpty()
         && footprint.resources().stream()
             .filter(ResourceUse::manages)

@@ -17,12 +17,33 @@ import java.util.stream.Stream;
 
 /**
  * The tasks of a check that have no plan to show what they change: commands, and tasks with unknown
- * arguments. Each is taken to change the paths and resources that it names.
+ * arguments. Each is taken to change the paths and resources that it names. A task without a
+ * footprint may read and change anything.
  */
 final class UnplannedTasks {
   private final NavigableMap<String, TaskInstance> byWord = new TreeMap<>();
 
   private final Map<String, TaskInstance> byTree = new TreeMap<>();
+
+  /** The last task that would or may change something, with or without a plan. */
+  private Optional<TaskInstance> last = Optional.empty();
+
+  private Optional<TaskInstance> withoutFootprint = Optional.empty();
+
+  /** Notes a task that would or may change the host. */
+  void addChange(TaskInstance task) {
+    last = Optional.of(task);
+  }
+
+  void addWithoutFootprint(TaskInstance task) {
+    withoutFootprint = Optional.of(task);
+  }
+
+  /** Returns a task that may change anything. */
+  Optional<Dependency> findWithoutFootprint() {
+    return withoutFootprint.map(
+        task -> new Dependency(task, "may change anything, as its module has no footprint"));
+  }
 
   /** Adds a task that may change anything at or below the paths in these texts. */
   void addTrees(TaskInstance task, Collection<String> texts) {
@@ -47,6 +68,7 @@ final class UnplannedTasks {
   }
 
   void add(TaskInstance task, List<String> texts) {
+    addChange(task);
     words(texts).forEach(word -> byWord.put(word, task));
   }
 
@@ -57,6 +79,11 @@ final class UnplannedTasks {
 
   /** Returns a task that names what another one depends on. */
   Optional<Dependency> find(Footprint footprint) {
+    if (footprint.reach() == Footprint.Reach.UNDECLARED) {
+      return last.map(
+          task -> new Dependency(task, "may change what this module without a footprint reads"));
+    }
+    boolean usesHost = !footprint.paths().isEmpty() || !footprint.resources().isEmpty();
     Stream<String> paths =
         footprint.paths().stream()
             .filter(use -> use.access() != PathUse.Access.AFFECTS)
@@ -69,7 +96,8 @@ final class UnplannedTasks {
         footprint.resources().stream()
             .filter(ResourceUse::manages)
             .flatMap(use -> names(use.resource()));
-    return find(Stream.concat(paths, resources));
+    return find(Stream.concat(paths, resources))
+        .or(() -> findWithoutFootprint().filter(_ -> usesHost));
   }
 
   /** Returns the words that stand for a resource: a unit is also named without its type. */

@@ -12,12 +12,14 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.zip.ZipFile;
 
 /**
@@ -61,7 +63,10 @@ public final class ModuleJars {
       if (!Files.isRegularFile(jar)) {
         problems.addError("Module jar not found", named.place(), "There is no file " + jar + ".");
       } else if (isSafe(jar, named.place())) {
-        open(jar, named, all);
+        // A class loader passes over a file that is no jar; this reports it.
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+          open(jar, zip, named, all);
+        }
       }
     } catch (IOException | ServiceConfigurationError | LinkageError | RuntimeException e) {
       problems.addError(
@@ -81,16 +86,28 @@ public final class ModuleJars {
     return doubt.isEmpty();
   }
 
-  private void open(Path jar, Value.Text named, List<PlumbModule<?, ?>> all) throws IOException {
-    // A class loader passes over a file that is no jar; this reports it.
-    new ZipFile(jar.toFile()).close();
+  private void open(Path jar, ZipFile zip, Value.Text named, List<PlumbModule<?, ?>> all)
+      throws IOException {
     // Stays open for the rest of the run: classes are loaded from it when first used.
     URLClassLoader classes =
         new URLClassLoader(
             named.text(), new URL[] {jar.toUri().toURL()}, PlumbModule.class.getClassLoader());
     int before = all.size();
+    Set<String> examined = new HashSet<>();
     for (ServiceLoader.Provider<?> provider :
         ServiceLoader.load(PlumbModule.class, classes).stream().toList()) {
+      Set<String> missing =
+          examined.add(provider.type().getPackageName())
+              ? MissingMembers.of(zip, provider.type())
+              : Set.of();
+      if (!missing.isEmpty()) {
+        problems.addError(
+            "Module jar is for another plumb",
+            named.place(),
+            "%s uses what this version of plumb lacks:\n    %s\nTake the upgrade steps in CHANGELOG.md, and build the jar against this version."
+                .formatted(jar, String.join("\n    ", missing)));
+        return;
+      }
       PlumbModule<?, ?> module = (PlumbModule<?, ?>) provider.get();
       module.argReader();
       add(module, jar.toString(), named.place(), all);

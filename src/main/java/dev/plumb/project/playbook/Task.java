@@ -150,7 +150,7 @@ public record Task(
   }
 
   public boolean has(TaskFlag flag) {
-    return flags.contains(flag) || flag.isAmong(traits);
+    return flags.contains(flag);
   }
 
   /** Returns whether the module's result is used: a variable keeps it, or it is printed. */

@@ -12,6 +12,8 @@ import java.util.function.UnaryOperator;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Predictions for the module {@code notice} of the example project, loaded from a jar. */
 class FootprintsTest {
@@ -46,15 +48,47 @@ class FootprintsTest {
     assertThat(check(relabel, "target")).isEqualTo(PREDICTED);
   }
 
-  /** The guess finds the argument {@code path}, and takes the change for one of a part. */
   @Test
-  void areGuessedForAModuleThatDeclaresNone() throws IOException {
-    UnaryOperator<String> undeclare =
-        source ->
-            replaced(source, "Footprint.NONE.writes(spec.target())", "Footprint.UNDECLARED")
-                .replace("target", "path");
+  void coverEverythingForAModuleThatDeclaresNone() throws IOException {
+    assertThat(check(FootprintsTest::undeclared, "target"))
+        .containsExactly(
+            "change changed",
+            "read unknown",
+            "line unknown",
+            "same unknown",
+            "unrelated unknown",
+            "remove unknown",
+            "restore unknown");
+  }
 
-    assertThat(check(undeclare, "path")).isEqualTo(PREDICTED);
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          notice: {target: DIR/a, text: old}    | slurp: {src: DIR/a}                    | ok ok
+          notice: {target: DIR/a, text: old}    | notice: {target: DIR/b, text: new}     | ok changed
+          notice: {target: DIR/a, text: new}    | debug: {msg: a}                        | changed ok
+          slurp: {src: DIR/a}                   | notice: {target: DIR/a, text: old}     | ok ok
+          notice: {target: DIR/a, text: new}    | copy: {dest: DIR/b, content: ""}       | changed unknown
+          file: {path: DIR/a, state: absent}    | notice: {target: DIR/a, text: old}     | changed unknown
+          shell: echo >DIR/a                    | notice: {target: DIR/a, text: old}     | unknown unknown
+          """)
+  void areMissedOnlyAfterAChange(String first, String second, String statuses) throws IOException {
+    buildJar(undeclared(Files.readString(SOURCE)));
+    Files.writeString(directory.resolve("a"), "*** old ***\n");
+    Files.writeString(
+        directory.resolve("site.yml"),
+        "- hosts: all\n  tasks:\n  - name: first\n    %s\n  - name: second\n    %s\n"
+            .formatted(first, second)
+            .replace("DIR", directory.toString()));
+
+    assertThat(String.join(" ", InProcess.taskStatuses(directory, "check").values()))
+        .isEqualTo(statuses);
+  }
+
+  private static String undeclared(String source) {
+    return replaced(source, "Footprint.NONE.writes(spec.target())", "Footprint.UNDECLARED");
   }
 
   private static String replaced(String source, String old, String replacement) {

@@ -15,6 +15,8 @@ import dev.plumb.value.Value;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,6 +27,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ModuleJarsTest {
 
@@ -45,7 +49,7 @@ class ModuleJarsTest {
         }
 
         public Probe<String> probe(Spec spec) {
-          return Probe.output("cat", "/etc/motd");
+          return Probe.output("cat", "/etc/motd", ModuleTrait.PRINTS_MESSAGE.toString());
         }
 
         public Plan<String> plan(Spec spec, String now) {
@@ -154,6 +158,26 @@ class ModuleJarsTest {
 
     Files.setAttribute(folder.resolve("a.jar"), "unix:uid", 65534);
     assertThat(problem().summary()).isEqualTo("Unsafe module jar");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PRINTS_MESSAGE, DELETED_TRAIT1, ModuleTrait.DELETED_TRAIT1",
+    "converge, diverges, Plan.diverges",
+    "module/ModuleTrait, module/DeletedType, DeletedType.PRINTS_MESSAGE"
+  })
+  void rejectsAJarThatUsesWhatPlumbLacks(String name, String other, String reported)
+      throws IOException {
+    jar("greeting", true);
+    try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("a.jar"))) {
+      Path code = zip.getPath("Greeting.class");
+      String bytes = Files.readString(code, StandardCharsets.ISO_8859_1);
+      // The same length keeps the class valid.
+      Files.writeString(code, bytes.replace(name, other), StandardCharsets.ISO_8859_1);
+    }
+
+    assertThat(problem().summary()).isEqualTo("Module jar is for another plumb");
+    assertThat(problem().detail()).contains(reported, "build the jar against this version");
   }
 
   private List<PlumbModule<?, ?>> load() {
