@@ -1,4 +1,4 @@
-# Prometheus alert rules for plumb watch and for --report prometheus=FILE (docs/watching.md).
+# Prometheus alert rules for plumb watch and for --report prometheus=FILE (docs/guide/watching.md).
 groups:
   - name: plumb
     rules:

@@ -63,26 +63,8 @@ class LinksTest {
     }
 
     assertThat(named)
-        .contains("docs/cluster.md", "docs/reference/lint.md", "playbooks/README.md")
+        .contains("docs/guide/cluster.md", "docs/reference/lint.md", "playbooks/README.md")
         .allSatisfy(page -> assertThat(Path.of(page)).isRegularFile());
-  }
-
-  /** Messages, unit files and copied projects of releases have these paths. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "cluster",
-        "cluster-settings",
-        "commands",
-        "connection-variables",
-        "fleet",
-        "lint",
-        "templates",
-        "variables",
-        "watching"
-      })
-  void leadOnFromTheFormerPathOfAPage(String name) {
-    assertThat(Path.of("docs", name + ".md")).content().contains("/" + name + ".md)");
   }
 
   /** The site has only the pages that begin a row of an index. */

@@ -96,7 +96,7 @@ public final class SshArguments {
         place,
         Unsupported.byPlumb(
             "the ssh option \"%s\". It supports -o with the keywords of".formatted(word)
-                + " ssh_config that docs/connection-variables.md lists, and -4, -6, -A, -a, -C, -c, -F, -i,"
+                + " ssh_config that docs/reference/connection-variables.md lists, and -4, -6, -A, -a, -C, -c, -F, -i,"
                 + " -J, -l, -m and -p."));
   }
 }

@@ -24,7 +24,7 @@ final class PreflightChecks {
           + " systemd.unified_cgroup_hierarchy=0 to the kernel's command line (GRUB_CMDLINE_LINUX"
           + " in /etc/default/grub, then update-grub) and reboot; systemd 256 and 257 also need"
           + " SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 there, and later ones have no cgroup v1. Or install"
-          + " ClusterD, which runs on cgroup v2; see docs/cluster.md.";
+          + " ClusterD, which runs on cgroup v2; see docs/guide/cluster.md.";
 
   private final SortedMap<HostName, PreflightSpec> specs;
   private final SortedMap<HostName, ObservedHost> observed;

@@ -184,7 +184,7 @@ class PreflightModuleTest {
             "- node0: the controller cpu of cgroup v1 is not mounted, and Mesos agents do not start"
                 + " without it. Add systemd.unified_cgroup_hierarchy=0 to the kernel's command line"
                 + " (GRUB_CMDLINE_LINUX in /etc/default/grub, then update-grub) and reboot; systemd 256 and 257 also need SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 there,"
-                + " and later ones have no cgroup v1. Or install ClusterD, which runs on cgroup v2; see docs/cluster.md.");
+                + " and later ones have no cgroup v1. Or install ClusterD, which runs on cgroup v2; see docs/guide/cluster.md.");
   }
 
   @Test
