@@ -199,16 +199,14 @@ class OwnersTest extends TeamFixture {
   }
 
   @Test
-  void leavesTheFileThatAReleaseReadsAndSurvivesItsRemoval() throws IOException {
+  void removesTheFileThatAccompaniesAMarkerOfARelease() throws IOException {
     plumb(0, "apply site.yml");
     leavePending("apply site.yml -i shop.ini");
-    sh(
-        "rm "
-            + STATE
-            + "/handlers/$(ls "
-            + Path.of("src/test/resources/released/0.4.0/handlers").toAbsolutePath()
-            + ")");
+    String companion = STATE + "/handlers/restart.df3bfff4e417";
+    sh("test ! -e " + companion + " && printf ' owned' >" + companion);
+    plumb(0, "apply site.yml");
     plumb(0, "apply site.yml -i shop.ini");
+    sh("test ! -e " + companion);
     assertThat(starts()).isEqualTo("shop 2, blog 2");
   }
 

@@ -399,7 +399,7 @@ public final class PendingChanges implements ShowsVersions.Earlier {
             .map(use -> find(use, false, false, Set.of()));
     Stream<Optional<Dependency>> ofResources =
         footprint.resources().stream()
-            .filter(use -> use.needs())
+            .filter(ResourceUse::needs)
             .map(use -> resources.possibleProvider(use.resource()));
     return Stream.concat(ofPaths, ofResources)
         .flatMap(Optional::stream)

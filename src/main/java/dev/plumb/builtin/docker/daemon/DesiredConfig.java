@@ -1,7 +1,7 @@
 package dev.plumb.builtin.docker.daemon;
 
-import dev.plumb.host.text.UnitText;
 import dev.plumb.builtin.docker.daemon.DaemonState.Installed;
+import dev.plumb.host.text.UnitText;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ record DesiredConfig(Map<String, Value> settings, DaemonUnit unit) {
         spec.settings().orElse(found.file().settings()), unit(spec, found.unit()));
   }
 
-  private static DaemonUnit unit(DaemonSpec spec, DaemonUnit unit) {
+  static DaemonUnit unit(DaemonSpec spec, DaemonUnit unit) {
     if (spec.flags().isEmpty()) {
       return unit.without(DaemonUnit.DROP_IN);
     }

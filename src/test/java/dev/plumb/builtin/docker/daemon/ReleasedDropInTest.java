@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.module.ClusterHarness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +18,16 @@ class ReleasedDropInTest {
   @Test
   void keepsADropInThatDiffersOnlyInItsComment() throws IOException {
     String shown =
-        "# /lib/systemd/system/docker.service\n[Service]\n# "
+        "# /lib/systemd/system/docker.service\n[Service]\nExecStart=/usr/sbin/dockerd\n# "
             + DaemonUnit.DROP_IN
             + "\n"
             + sample("zz-plumb-flags.conf");
 
-    assertThat(DaemonUnit.parse(shown, "").text(DaemonUnit.DROP_IN).orElseThrow())
-        .startsWith("# Written by plumb: settings of dockerd on its command line.\n[Service]\n");
+    DaemonUnit found = DaemonUnit.parse(shown, "");
+    ClusterHarness<DaemonSpec, DaemonState> daemon = ClusterHarness.of(new DockerDaemonModule());
+
+    assertThat(DesiredConfig.unit(daemon.read("flags: {}"), found)).isEqualTo(found);
+    assertThat(DesiredConfig.unit(daemon.read("flags: {debug: true}"), found).words())
+        .contains("--debug=true");
   }
 }
