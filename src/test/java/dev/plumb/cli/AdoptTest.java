@@ -376,6 +376,20 @@ class AdoptTest extends TeamFixture {
   }
 
   @Test
+  void addsToTheCopiesOfARelease() {
+    declare(COPY);
+    Path sample = Path.of("src/test/resources/released/0.7.0/adopt").toAbsolutePath();
+    sh("rm -rf .git; mkdir -m 700 .plumb; cp -r '%s' .plumb".formatted(sample));
+    plumb(0, "apply site.yml");
+    sh("echo b >~conf");
+
+    plumb(0, ADOPT);
+
+    assertThat(at.file(".plumb/adopt/settings.842fde28")).hasContent("timeout 5");
+    sh("grep -qx a .plumb/adopt/files/conf.*");
+  }
+
+  @Test
   void writesNothingIfOneFileCannotBeWritten() {
     sh("mv files/conf .; rmdir files; touch files");
     apply(COPY);

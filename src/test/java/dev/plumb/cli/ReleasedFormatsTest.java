@@ -42,7 +42,7 @@ class ReleasedFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/"})
+  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/"})
   void verifiesAndComparesAPlan(String release) throws IOException {
     Project project = project();
 
@@ -55,7 +55,7 @@ class ReleasedFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/"})
+  @ValueSource(strings = {"0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/"})
   void comparesAPlanOfAnsibleContent(String release) throws IOException {
     Project project = project();
     String plan = project.write("p", sample(release + "ansible.plan"));
@@ -116,7 +116,7 @@ class ReleasedFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/"})
+  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/"})
   void showsARun(String release) throws IOException {
     Project project = project();
     project.write(".plumb/runs/" + RUN + "/events.jsonl", sample(release + "run.jsonl"));
@@ -144,7 +144,7 @@ class ReleasedFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/"})
+  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/"})
   void opensAVaultFileAndRefusesANewerOneByName(String release) throws IOException {
     Project project = project();
     String password = project.write("password", "sample\n");

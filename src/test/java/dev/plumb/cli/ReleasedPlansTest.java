@@ -21,11 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans of releases, for changes that this version predicts or makes in another way. */
 class ReleasedPlansTest {
 
   private static final String KEY = "the key of the sample plan";
+  private static final Path SAMPLES = Path.of("src/test/resources/released").toAbsolutePath();
   private static final Path BASE = Path.of("/tmp/plumb-released-commands");
 
   private final Project project;
@@ -58,7 +60,7 @@ class ReleasedPlansTest {
   }
 
   private static void removeFilesAndClaims() throws Exception {
-    for (String plan : List.of("commands", "0.2.0/certain")) {
+    for (String plan : List.of("commands", "0.2.0/certain", "0.7.0/commands")) {
       String id = Files.readString(Path.of(sample(plan))).split("\"")[5];
       String script = StateFolder.find("/plans") + "rm -rf \"$0\" \"$d/$1.localhost\"";
       assertThat(new ProcessBuilder("sh", "-c", script, BASE.toString(), id).start().waitFor())
@@ -71,7 +73,7 @@ class ReleasedPlansTest {
   }
 
   private static String sample(String name) {
-    return Path.of("src/test/resources/released", name + ".plan").toAbsolutePath().toString();
+    return SAMPLES.resolve(name + ".plan").toString();
   }
 
   private int check(String plan) {
@@ -79,8 +81,31 @@ class ReleasedPlansTest {
   }
 
   @Test
-  void appliesAPlanOfFiles() throws IOException {
-    assertThat(project.plumb("apply", "--plan", sample("commands"), "--lock-timeout", "600"))
+  void refusesAPlanThatAReleaseHasUsedWithItsKey() throws Exception {
+    project.variables.remove("PLUMB_PLAN_KEY");
+    sh("tar -xpf '%s' --no-same-owner".formatted(SAMPLES.resolve("0.7.0/used.tar")));
+    String plan = project.path("used.plan");
+
+    assertThat(project.plumb("apply", "--plan", plan)).isEqualTo(6);
+    assertThat(project.output()).contains("Plan already used");
+
+    sh(StateFolder.find("") + "rm -r .plumb/used-plans; mkdir -p \"$d\"; cp -r plans \"$d\"");
+
+    assertThat(project.plumb("apply", "--plan", plan, "--lock-timeout", "600")).isEqualTo(6);
+    assertThat(project.output()).contains("localhost: Plan already used");
+    assertThat(BASE.resolve("new")).doesNotExist();
+  }
+
+  private void sh(String script) {
+    Project shell = new Project(project.file(""));
+    shell.launcher.addAll(List.of("sh", "-c"));
+    assertThat(shell.plumb(script)).as(shell::output).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"commands", "0.7.0/commands"})
+  void appliesAPlanOfFiles(String plan) throws IOException {
+    assertThat(project.plumb("apply", "--plan", sample(plan), "--lock-timeout", "600"))
         .as(project::output)
         .isZero();
 

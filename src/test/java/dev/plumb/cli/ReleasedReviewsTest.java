@@ -75,7 +75,11 @@ class ReleasedReviewsTest {
     "0.5.0/files.plan, --diff",
     "0.5.0/assemble.plan, --allow-declared",
     "0.6.0/files.plan, --diff",
-    "0.6.0/files.plan, --allow-declared"
+    "0.6.0/files.plan, --allow-declared",
+    "0.7.0/files.plan, --diff",
+    "0.7.0/files.plan, --allow-declared",
+    "0.7.0/hidden.plan, --diff",
+    "0.7.0/assuming.plan, --allow-declared"
   })
   void acceptsAPlan(String plan, String option) {
     assertThat(check(plan, option)).as(project::output).isEqualTo(2);
@@ -86,6 +90,9 @@ class ReleasedReviewsTest {
     assertThat(check("0.6.0/values.plan", "--diff")).as(project::output).isEqualTo(2);
     assertThat(project.output())
         .contains("+2027-01-02T07:50:46.384485 1798876246 1798876246 503125090");
+    assertThat(check("0.7.0/values.plan", "--diff")).as(project::output).isEqualTo(2);
+    assertThat(project.output())
+        .contains("+2027-01-05T05:02:36.064152 1799125356 1799125356 158713199");
   }
 
   /** Makes a new plan, and checks it against a reviewed one. */
@@ -112,6 +119,8 @@ class ReleasedReviewsTest {
   @CsvSource({
     "files.yml, 0.5.0/files.plan",
     "files.yml, 0.6.0/files.plan",
+    "files.yml, 0.7.0/files.plan",
+    "0.5.0/assuming.yml, 0.7.0/assuming.plan",
     "0.5.0/assemble.yml, 0.5.0/assemble.plan",
     "0.5.0/assuming.yml, 0.5.0/assuming.plan"
   })

@@ -1,0 +1,4 @@
+project: released-shop
+inventory: hosts.yml
+keep_undo: 10
+safe: true
