@@ -3,7 +3,6 @@ package dev.plumb.module;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
@@ -128,8 +127,7 @@ public interface ArgContext {
    *
    * @param files those that exist, by name. Only the module can tell whether a name means a file.
    */
-  @Canonical.StoredAs("")
-  record WithFiles(Value value, @Canonical.Added Map<String, Content> files) {
+  record WithFiles(Value value, Map<String, Content> files) {
 
     static WithFiles read(Value value, Place place, ArgContext context) {
       Map<String, Content> files = new HashMap<>();
@@ -173,11 +171,8 @@ public interface ArgContext {
    * @param filesAbove the texts of the files that {@link Arg#ignoreFile} names in the directories
    *     above it, by the path that leads from there to it
    */
-  @Canonical.StoredAs("")
   record WithDirectories(
-      FileSource src,
-      @Canonical.Added Map<String, FileMode> modes,
-      @Canonical.Added Map<String, String> filesAbove) {
+      FileSource src, Map<String, FileMode> modes, Map<String, String> filesAbove) {
     static WithDirectories only(FileSource src) {
       return new WithDirectories(src, Map.of(), Map.of());
     }

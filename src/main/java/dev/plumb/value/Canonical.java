@@ -19,41 +19,16 @@ import java.util.stream.Collectors;
 /**
  * Writes records as a text that is equal for equal data, in every process: with secrets, without
  * places, and with sets and mappings in a fixed order. For digests only.
+ *
+ * <p>A component that its {@link StoredShape} does not list is written by name, and left out while
+ * it is empty, false or the first constant of its enum. A new argument so keeps stored digests.
  */
 public final class Canonical {
 
-  /**
-   * Marks a component that a released plumb did not have. It is left out while it is empty, false
-   * or the first constant of its enum, so stored digests stay valid.
-   */
-  @Retention(RetentionPolicy.RUNTIME)
-  @Target(ElementType.RECORD_COMPONENT)
-  public @interface Added {}
-
-  /**
-   * Marks an added component that stored digests never contain, such as the language of a released
-   * module's task.
-   */
+  /** Marks a component that no digest contains, such as the language of a task. */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.RECORD_COMPONENT)
   public @interface Omitted {}
-
-  /**
-   * Marks a list that was a single value in a released plumb, or an optional boolean that was a
-   * plain one. A list of one item is written as that item, and an empty optional as false, so
-   * stored digests stay valid.
-   */
-  @Retention(RetentionPolicy.RUNTIME)
-  @Target(ElementType.RECORD_COMPONENT)
-  public @interface Widened {}
-
-  /** Keeps the text of a record that was renamed, or made of components of another one. */
-  @Retention(RetentionPolicy.RUNTIME)
-  @Target(ElementType.TYPE)
-  public @interface StoredAs {
-    /** The earlier name; empty if the components count as those of the record around it. */
-    String value();
-  }
 
   private Canonical() {}
 
@@ -109,19 +84,23 @@ public final class Canonical {
     for (RecordComponent component : RecordComponents.of(structure.getClass())) {
       Object value = component(structure, component);
       if (!isLeftOut(component, value)) {
-        // The name keeps added components apart, of which any may be left out.
-        String name = component.isAnnotationPresent(Added.class) ? component.getName() + "=" : "";
+        String name = isPositional(component) ? "" : component.getName() + "=";
         texts.add(name + text(value, keyTypes));
       }
     }
-    StoredAs stored = structure.getClass().getAnnotation(StoredAs.class);
-    String name = stored == null ? structure.getClass().getSimpleName() : stored.value();
+    String name = StoredShape.of(structure.getClass()).name();
     return name.isEmpty() ? String.join(",", texts) : name + "(" + String.join(",", texts) + ")";
   }
 
   private static boolean isLeftOut(RecordComponent component, Object value) {
-    return component.isAnnotationPresent(Added.class)
-        && (isUnset(value) || component.isAnnotationPresent(Omitted.class));
+    return component.isAnnotationPresent(Omitted.class)
+        || (!isPositional(component) && isUnset(value));
+  }
+
+  private static boolean isPositional(RecordComponent component) {
+    return StoredShape.of(component.getDeclaringRecord())
+        .positional()
+        .contains(component.getName());
   }
 
   private static boolean isUnset(Object value) {
@@ -177,7 +156,10 @@ public final class Canonical {
             case Optional<?> optional when optional.isEmpty() -> false;
             default -> value;
           };
-      return narrow != value && component.isAnnotationPresent(Widened.class) ? narrow : value;
+      return narrow != value
+              && StoredShape.of(structure.getClass()).widened().contains(component.getName())
+          ? narrow
+          : value;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }

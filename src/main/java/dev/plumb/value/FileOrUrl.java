@@ -6,8 +6,7 @@ import java.util.Optional;
  * The source of a module that can download: a file, or a URL in place of a path on the host.
  * Exactly one of them is present.
  */
-@Canonical.StoredAs("")
-public record FileOrUrl(Optional<FileSource> file, @Canonical.Added Optional<String> url) {
+public record FileOrUrl(Optional<FileSource> file, Optional<String> url) {
 
   public FileOrUrl {
     if (file.isPresent() == url.isPresent()) {

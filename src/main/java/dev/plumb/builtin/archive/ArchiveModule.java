@@ -25,7 +25,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -69,8 +68,7 @@ public final class ArchiveModule
       @Arg(doc = "Whether to pack a single file into an archive instead of only compressing it.")
           boolean forceArchive,
       @Arg(doc = "Whether to remove the files after they are packed.") boolean remove,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Patterns for paths within the archive to omit; * also matches slashes.",
               example = "['*.log']")
           List<String> exclusionPatterns,

@@ -1,11 +1,9 @@
 package dev.plumb.builtin.archive;
 
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.Value;
 
 /** A mode as the operand of chmod. */
-@Canonical.StoredAs("")
 record ChmodMode(String mode) {
 
   /** YAML has already converted a bare 0644 to 420; a bare 644 means its digits. */

@@ -81,30 +81,26 @@ public final class UnarchiveModule
           Optional<ChmodMode> mode,
       @Arg(doc = "The owner of all files.", example = "app") Optional<UserName> owner,
       @Arg(doc = "The group of all files.", example = "app") Optional<UserName> group,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether the server of a URL must have a certificate that the host trusts. Default: true.",
               example = "false")
           Optional<Boolean> validateCerts,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether an archive that is encrypted by a vault is decrypted. Default: true.",
               example = "false")
           Optional<Boolean> decrypt,
-      @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "65536")
+      @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "65536")
           Optional<Integer> ioBufferSize,
-      @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.")
-          boolean unsafeWrites,
-      @Canonical.Added
-          @Arg(
+      @Arg(doc = "Accepted for Ansible compatibility; ignored.") boolean unsafeWrites,
+      @Arg(
               doc =
                   "The digest that the archive must have, as for get_url. Nothing is unpacked if it differs. A host that has the files of this archive does not download it again.",
               example = "sha1:6fcf9dfbd479ed82697fee719b9f8c610a11ff2a")
           Optional<Checksum> checksum,
-      @Canonical.Added @Canonical.Omitted ArchiveBeginning beginning,
-      @Canonical.Added FileLabels labels,
-      @Canonical.Added Language language)
+      @Canonical.Omitted ArchiveBeginning beginning,
+      FileLabels labels,
+      Language language)
       implements ListsEntries {
 
     Spec {

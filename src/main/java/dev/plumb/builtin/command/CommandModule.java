@@ -14,7 +14,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.shell.ShellQuote;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -46,18 +45,16 @@ public final class CommandModule
               doc = "The program and its arguments as a list, without quoting.",
               example = "[/srv/db/upgrade, --all]")
           List<String> argv,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether environment variables and ~ are replaced in the words. Default: true.",
               example = "false")
           Optional<Boolean> expandArgumentVars,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Accepted for Ansible compatibility; ignored: no shell runs the program.",
               example = "/bin/bash")
           Optional<String> executable,
       CommandOptions options,
-      @Canonical.Added Language language)
+      Language language)
       implements MayWait, AsksServers, HasCommandLine {
 
     Spec {

@@ -13,7 +13,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.Value;
@@ -36,13 +35,12 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
           FileSource cmd,
       @Arg(doc = "The program that runs the script.", example = "/usr/bin/python3")
           Optional<String> executable,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Accepted for Ansible compatibility; an encrypted script is always decrypted.",
               example = "true")
           Optional<Boolean> decrypt,
       CommandOptions options,
-      @Canonical.Added Language language) {
+      Language language) {
 
     Spec {
       CommandOptions.rejectInlineArguments(cmd.name());

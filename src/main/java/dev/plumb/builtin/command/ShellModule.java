@@ -9,7 +9,6 @@ import dev.plumb.module.internal.HasCommandLine;
 import dev.plumb.module.internal.MayWait;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -63,8 +62,7 @@ public final class ShellModule
    *
    * @param isSearched whether only the name of the path counts, and is searched for in PATH
    */
-  @Canonical.StoredAs("")
-  record Program(RemotePath executable, @Canonical.Added boolean isSearched) {
+  record Program(RemotePath executable, boolean isSearched) {
     public static Program of(String text) {
       return text.contains("/")
           ? new Program(RemotePath.of(text), false)

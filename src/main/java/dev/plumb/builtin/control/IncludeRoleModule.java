@@ -4,7 +4,6 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,14 +29,12 @@ public final class IncludeRoleModule implements ControlModule<IncludeRoleModule.
               example = "{tags: [install]}")
           Optional<Value.Entries> apply,
       @Arg(doc = "Whether the rest of the play sees the variables of the role.", example = "true")
-          @Canonical.Added
           Optional<Boolean> public_,
       @Arg(
               doc = "Accepted for Ansible compatibility; must be true: the role runs each time.",
               example = "true")
-          @Canonical.Added
           Optional<Boolean> allowDuplicates,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "true") @Canonical.Added
+      @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "true")
           Optional<Boolean> rescuable) {
     Spec {
       if (!allowDuplicates.orElse(true)) {

@@ -9,7 +9,6 @@ import dev.plumb.module.ArgContext;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.remote.Exec;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,16 +30,14 @@ public final class ValidateArgumentSpecModule
       @Arg(
               doc = "As provided_arguments, with each value in a list. An empty list sets nothing.",
               example = "{port: [2379]}")
-          @Canonical.Added
           Optional<Value.Entries> variables,
       @Arg(doc = "The role that has the arguments, for messages.", example = "etcd")
           Optional<String> role,
       @Arg(
               doc = "Returned as it is, to identify what was validated.",
               example = "{type: role, name: etcd}")
-          @Canonical.Added
           Optional<Value.Entries> validateArgsContext,
-      @Canonical.Added Language language) {
+      Language language) {
 
     /**
      * Validates: problems are found before any host is probed, if the values are known. Ansible

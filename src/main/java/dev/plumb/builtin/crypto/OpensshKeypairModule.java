@@ -78,12 +78,11 @@ public final class OpensshKeypairModule
               defaultValue = "present")
           Presence state,
       Permissions access,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Accepted for Ansible compatibility; ignored: ssh-keygen makes the keys.",
               example = "opensshbin")
           Optional<String> backend,
-      @Canonical.Added @Canonical.Omitted Language language)
+      @Canonical.Omitted Language language)
       implements MakesOnlyCopy, StatesEffects {
 
     boolean setsPublicMode() {
@@ -126,7 +125,7 @@ public final class OpensshKeypairModule
   /**
    * @param publicFile empty unless the task sets its mode
    */
-  record Found(FileEntry file, Optional<Key> key, @Canonical.Added Optional<FileEntry> publicFile) {
+  record Found(FileEntry file, Optional<Key> key, Optional<FileEntry> publicFile) {
     Found(FileEntry file, Optional<Key> key) {
       this(file, key, Optional.empty());
     }

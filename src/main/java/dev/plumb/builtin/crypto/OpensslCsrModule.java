@@ -16,7 +16,6 @@ import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
@@ -78,45 +77,36 @@ public final class OpensslCsrModule
       @Arg(doc = "Whether the request exists.", example = "absent", defaultValue = "present")
           Presence state,
       @Arg(doc = "Whether to replace a current request. Always a change.") boolean force,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether software must know subject_alt_name.",
               aliases = "subjectAltName_critical")
           boolean subjectAltNameCritical,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether software must know extended_key_usage.",
               aliases = {"extKeyUsage_critical", "extendedKeyUsage_critical"})
           boolean extendedKeyUsageCritical,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether servers must send the status of the certificate with it.",
               aliases = "ocspMustStaple")
           boolean ocspMustStaple,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether software must know ocsp_must_staple.",
               aliases = "ocspMustStaple_critical")
           boolean ocspMustStapleCritical,
-      @Canonical.Added @Arg(doc = "Whether the request has an identifier of its key.")
+      @Arg(doc = "Whether the request has an identifier of its key.")
           boolean createSubjectKeyIdentifier,
-      @Canonical.Added
-          @Arg(
-              doc = "For an authority: the names that it may sign.",
-              example = "['DNS:.example.com']")
+      @Arg(doc = "For an authority: the names that it may sign.", example = "['DNS:.example.com']")
           List<String> nameConstraintsPermitted,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "For an authority: the names that it must not sign.",
               example = "['DNS:.example.org']")
           List<String> nameConstraintsExcluded,
-      @Canonical.Added @Arg(doc = "Whether software must know these constraints.")
-          boolean nameConstraintsCritical,
-      @Canonical.Added FurtherParts further,
-      @Canonical.Added CsrReferences references,
-      @Canonical.Added @Arg(doc = "Whether the result has the request.") boolean returnContent,
-      @Canonical.Added Language language,
-      @Canonical.Added CryptoBackend backend,
+      @Arg(doc = "Whether software must know these constraints.") boolean nameConstraintsCritical,
+      FurtherParts further,
+      CsrReferences references,
+      @Arg(doc = "Whether the result has the request.") boolean returnContent,
+      Language language,
+      CryptoBackend backend,
       Permissions access,
       WriteOptions write,
       FileLabels labels)

@@ -35,7 +35,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
@@ -103,24 +102,21 @@ public final class OpensslPrivatekeyModule
               example = "fail",
               defaultValue = "full_idempotence")
           KeyRegeneration regenerate,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "The encoding. auto is pkcs1 for RSA, DSA and ECC, and otherwise pkcs8. auto_ignore accepts any.",
               example = "pkcs8",
               defaultValue = "auto_ignore")
           Format format,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether a key with another encoding is replaced, as regenerate allows, or converted.",
               example = "convert",
               defaultValue = "regenerate")
           FormatMismatch formatMismatch,
-      @Canonical.Added @Arg(doc = "Whether the result has the key. Use no_log with it.")
-          boolean returnContent,
-      @Canonical.Added Language language,
-      @Canonical.Added CryptoBackend backend,
+      @Arg(doc = "Whether the result has the key. Use no_log with it.") boolean returnContent,
+      Language language,
+      CryptoBackend backend,
       Permissions access,
       WriteOptions write,
       FileLabels labels)

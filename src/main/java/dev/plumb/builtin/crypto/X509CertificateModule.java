@@ -18,7 +18,6 @@ import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
@@ -92,36 +91,32 @@ public final class X509CertificateModule
       @Arg(doc = "Whether the certificate exists.", example = "absent", defaultValue = "present")
           Presence state,
       @Arg(doc = "Whether to replace a current certificate. Always a change.") boolean force,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "With provider selfsigned: whether it gets an identifier of its key, also if the request has one.",
               example = "never_create",
               defaultValue = "always_create",
               ansibleDefault = "create_if_not_provided")
           KeyIdentifier selfsignedCreateSubjectKeyIdentifier,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The same with provider ownca.",
               example = "never_create",
               defaultValue = "always_create",
               ansibleDefault = "create_if_not_provided")
           KeyIdentifier owncaCreateSubjectKeyIdentifier,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "With provider ownca: whether it gets the identifier of the authority's key.",
               defaultValue = "true")
           boolean owncaCreateAuthorityKeyIdentifier,
-      @Canonical.Added @Arg(doc = "Whether the result has the certificate.") boolean returnContent,
-      @Canonical.Added
-          @Arg(
+      @Arg(doc = "Whether the result has the certificate.") boolean returnContent,
+      @Arg(
               doc = "With provider selfsigned: the start of its validity (default: now).",
               example = "-1d",
               aliases = "selfsigned_notBefore")
           Optional<CertificateTime> selfsignedNotBefore,
-      @Canonical.Added @Arg(doc = "The same with provider ownca.", example = "20250101000000Z")
+      @Arg(doc = "The same with provider ownca.", example = "20250101000000Z")
           Optional<CertificateTime> owncaNotBefore,
-      @Canonical.Added CryptoBackend backend,
+      CryptoBackend backend,
       Permissions access,
       WriteOptions write,
       FileLabels labels)

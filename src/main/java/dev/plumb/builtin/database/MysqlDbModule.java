@@ -18,7 +18,6 @@ import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -43,8 +42,7 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<S
   }
 
   record Spec(
-      @Canonical.Widened
-          @Arg(
+      @Arg(
               doc = "The databases. With dump and import, all means each one.",
               example = "app",
               aliases = "db")
@@ -66,12 +64,11 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<S
       @Arg(doc = "The collation of a new one.", example = "utf8mb4_unicode_ci")
           Optional<String> collation,
       MysqlLogin login,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether the changes go to the binary log, and so to replicas. Default: true.",
               example = "false")
           Optional<Boolean> sqlLogBin,
-      @Canonical.Added MysqlDumpOptions transfer)
+      MysqlDumpOptions transfer)
       implements StatesEffects {
 
     Spec {

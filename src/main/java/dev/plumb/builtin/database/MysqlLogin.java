@@ -28,42 +28,35 @@ record MysqlLogin(
     @Arg(doc = "The port of the server.", example = "3307") Optional<Integer> loginPort,
     @Arg(doc = "The socket of the server.", example = "/run/mysqld/mysqld.sock")
         Optional<String> loginUnixSocket,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "The option file with user and password; a missing one is skipped. Default: ~/.my.cnf.",
             example = "/etc/mysql/debian.cnf")
         Optional<RemotePath> configFile,
-    @Canonical.Added
-        @Arg(doc = "Whether to try root without a password first, as a new server has it.")
+    @Arg(doc = "Whether to try root without a password first, as a new server has it.")
         boolean checkImplicitAdmin,
-    @Canonical.Added @Arg(doc = "The timeout for the connection.", example = "10")
-        Optional<Duration> connectTimeout,
-    @Canonical.Added
-        @Arg(
+    @Arg(doc = "The timeout for the connection.", example = "10") Optional<Duration> connectTimeout,
+    @Arg(
             doc = "The certificate of the server's CA.",
             example = "/etc/mysql/ca.pem",
             aliases = "ssl_ca")
         Optional<RemotePath> caCert,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The certificate of the client.",
             example = "/etc/mysql/client.pem",
             aliases = "ssl_cert")
         Optional<RemotePath> clientCert,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The private key of the client.",
             example = "/etc/mysql/client.key",
             aliases = "ssl_key")
         Optional<RemotePath> clientKey,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether the server's certificate must have its name. Default: the client's configuration.",
             example = "true")
         Optional<Boolean> checkHostname,
-    @Canonical.Added @Canonical.Omitted Language language) {
+    @Canonical.Omitted Language language) {
 
   MysqlLogin {
     loginUser = loginUser.filter(name -> !name.isEmpty());

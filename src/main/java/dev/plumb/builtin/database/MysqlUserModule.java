@@ -20,7 +20,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -82,31 +81,26 @@ public final class MysqlUserModule
       @Arg(doc = "Whether the user exists.", example = "absent", defaultValue = "present")
           Presence state,
       MysqlLogin login,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether the task is for each existing account of the user, instead of the one of \"host\".")
           boolean hostAll,
-      @Canonical.Added
-          @Arg(doc = "Whether the privileges of \"priv\" are revoked, and others are kept.")
+      @Arg(doc = "Whether the privileges of \"priv\" are revoked, and others are kept.")
           boolean subtractPrivs,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether the changes go to the binary log, and so to replicas. Default: true.",
               example = "false")
           Optional<Boolean> sqlLogBin,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Variables of the session in which the changes are made.",
               example = "{wsrep_on: 'OFF'}")
           Map<String, String> sessionVars,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether the changes are made in the database mysql, so that its replication filters apply.")
           boolean forceContext,
-      @Canonical.Added MysqlPlugin authentication,
-      @Canonical.Added MysqlAccountOptions options)
+      MysqlPlugin authentication,
+      MysqlAccountOptions options)
       implements StatesEffects {
 
     Spec {

@@ -4,7 +4,6 @@ import dev.plumb.module.Arg;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import java.util.List;
@@ -38,26 +37,22 @@ public record PostgresLogin(
             example = "/run/postgresql",
             aliases = "unix_socket")
         Optional<String> loginUnixSocket,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "Whether the connection uses TLS, and what it verifies. Default: prefer.",
             example = "verify-full")
         Optional<SslMode> sslMode,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The certificate of the server's CA.",
             example = "/etc/ssl/db-ca.pem",
             aliases = "ssl_rootcert")
         Optional<RemotePath> caCert,
-    @Canonical.Added @Arg(doc = "The certificate of the client.", example = "/etc/ssl/client.pem")
+    @Arg(doc = "The certificate of the client.", example = "/etc/ssl/client.pem")
         Optional<RemotePath> sslCert,
-    @Canonical.Added @Arg(doc = "The private key of the client.", example = "/etc/ssl/client.key")
+    @Arg(doc = "The private key of the client.", example = "/etc/ssl/client.key")
         Optional<RemotePath> sslKey,
-    @Canonical.Added
-        @Arg(doc = "Further connection parameters of libpq.", example = "{connect_timeout: 10}")
+    @Arg(doc = "Further connection parameters of libpq.", example = "{connect_timeout: 10}")
         Map<String, String> connectParams,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "With false, names and values that look like SQL are an error. They are always quoted. Default: true.",
             example = "false")

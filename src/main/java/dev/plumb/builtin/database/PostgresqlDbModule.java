@@ -21,7 +21,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -70,34 +69,28 @@ public final class PostgresqlDbModule
               aliases = "maintenance_db")
           String loginDb,
       PostgresLogin login,
-      @Canonical.Added @Arg(doc = "The role to work as after the connection.", example = "owner")
+      @Arg(doc = "The role to work as after the connection.", example = "owner")
           Optional<String> sessionRole,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Its comment; an empty one removes it. Left unchanged by default.",
               example = "The shop")
           Optional<String> comment,
-      @Canonical.Added @Arg(doc = "Its tablespace.", example = "fast") Optional<String> tablespace,
-      @Canonical.Added @Arg(doc = "libc or icu; only for a new one.", example = "icu")
+      @Arg(doc = "Its tablespace.", example = "fast") Optional<String> tablespace,
+      @Arg(doc = "libc or icu; only for a new one.", example = "icu")
           Optional<String> localeProvider,
-      @Canonical.Added @Arg(doc = "Its ICU locale; only for a new one.", example = "de-DE")
+      @Arg(doc = "Its ICU locale; only for a new one.", example = "de-DE")
           Optional<String> icuLocale,
-      @Canonical.Added
-          @Arg(
-              doc =
-                  "With state absent: whether to end the sessions that use it. Needs PostgreSQL 13.")
+      @Arg(doc = "With state absent: whether to end the sessions that use it. Needs PostgreSQL 13.")
           boolean force,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "The new name, or the file on the host: SQL, compressed if its name ends in .gz, .bz2, .xz or .zst; or an archive of pg_dump, with .tar or .pgc. Only its owner can read a new one.",
               example = "/var/backups/app.sql.gz",
               from = Arg.Source.HOST_PATH)
           Optional<String> target,
-      @Canonical.Added
-          @Arg(doc = "Further options of pg_dump, pg_restore or psql.", example = "--no-owner")
+      @Arg(doc = "Further options of pg_dump, pg_restore or psql.", example = "--no-owner")
           Optional<String> targetOpts,
-      @Canonical.Added @Arg(doc = "Further options of pg_dump.", example = "--exclude-table=log")
+      @Arg(doc = "Further options of pg_dump.", example = "--exclude-table=log")
           Optional<String> dumpExtraArgs)
       implements StatesEffects {
 

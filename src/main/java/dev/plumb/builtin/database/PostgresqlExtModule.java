@@ -18,7 +18,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,10 +42,9 @@ public final class PostgresqlExtModule
           Optional<String> version,
       @Arg(doc = "Whether to also install what it needs, or remove what needs it.") boolean cascade,
       PostgresLogin login,
-      @Canonical.Added @Arg(doc = "The role to work as after the connection.", example = "owner")
+      @Arg(doc = "The role to work as after the connection.", example = "owner")
           Optional<String> sessionRole,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Its comment; an empty one removes it. Left unchanged by default.",
               example = "For the search")
           Optional<String> comment)

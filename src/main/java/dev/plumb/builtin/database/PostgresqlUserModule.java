@@ -20,7 +20,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -84,42 +83,34 @@ public final class PostgresqlUserModule
               aliases = "db")
           String loginDb,
       PostgresLogin login,
-      @Canonical.Added @Arg(doc = "The role to work as after the connection.", example = "owner")
+      @Arg(doc = "The role to work as after the connection.", example = "owner")
           Optional<String> sessionRole,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Its comment; an empty one removes it. Left unchanged by default.",
               example = "The shop")
           Optional<String> comment,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "The time at which the password expires, or infinity. Left unchanged by default.",
               example = "'2030-01-01'")
           Optional<String> expires,
-      @Canonical.Added
-          @Arg(doc = "Whether only a new user gets the password. The task then needs no superuser.")
+      @Arg(doc = "Whether only a new user gets the password. The task then needs no superuser.")
           boolean noPasswordChanges,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "With state absent: whether a user that still has objects or privileges is an error; else it stays. Default: true.",
               example = "false",
               aliases = "fail_on_role")
           Optional<Boolean> failOnUser,
-      @Canonical.Added
-          @Arg(doc = "Parameters for the user's sessions.", example = "{work_mem: 16MB}")
+      @Arg(doc = "Parameters for the user's sessions.", example = "{work_mem: 16MB}")
           Map<String, String> configuration,
-      @Canonical.Added @Arg(doc = "Whether other parameters are reset.")
-          boolean resetUnspecifiedConfiguration,
-      @Canonical.Added
-          @Arg(
+      @Arg(doc = "Whether other parameters are reset.") boolean resetUnspecifiedConfiguration,
+      @Arg(
               doc =
                   "Whether each value is one string; false allows the list of search_path. Default: true.",
               example = "false")
           Optional<Boolean> quoteConfigurationValues,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Privileges to grant on login_db and its tables, separated by slashes. Others are kept; postgresql_privs has all kinds.",
               example = "CONNECT/orders:SELECT,INSERT")

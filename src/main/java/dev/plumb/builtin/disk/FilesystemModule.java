@@ -20,7 +20,6 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -66,8 +65,7 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
                       + " is refused anyway.")
           boolean force,
       @Arg(doc = "Options for mkfs.", example = "-L data") Optional<String> opts,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether a file system grows to the size of its device: ext2 to ext4, or a mounted xfs.")
           boolean resizefs)

@@ -28,7 +28,6 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
@@ -101,8 +100,7 @@ public final class MountModule
               defaultValue = "/etc/fstab")
           RemotePath fstab,
       @Arg(doc = "Whether the old content of the list is kept beside it.") boolean backup,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether reports and the result leave out the options, which can contain a password.")
           boolean optsNoLog)

@@ -1,6 +1,5 @@
 package dev.plumb.builtin.disk;
 
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
 
@@ -9,8 +8,7 @@ import java.util.Optional;
  *
  * @param word "none" or "swap", which swap areas have instead of a path
  */
-@Canonical.StoredAs("")
-record MountPoint(RemotePath path, @Canonical.Added Optional<String> word) {
+record MountPoint(RemotePath path, Optional<String> word) {
 
   public static MountPoint of(String text) {
     return text.matches("none|swap")

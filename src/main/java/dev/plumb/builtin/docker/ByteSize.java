@@ -1,13 +1,11 @@
 package dev.plumb.builtin.docker;
 
-import dev.plumb.value.Canonical;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A number of bytes, written with docker's units. */
-@Canonical.StoredAs("Size")
 public record ByteSize(long bytes) {
 
   private static final Pattern TEXT =

@@ -37,7 +37,7 @@ public final class PackageFactsModule
               example = "first",
               defaultValue = "first")
           String strategy,
-      @Canonical.Added @Canonical.Omitted Language language) {
+      @Canonical.Omitted Language language) {
 
     /** Returns the strategy and the managers, by the script's names. */
     String[] arguments() {

@@ -32,7 +32,7 @@ public final class ServiceFactsModule
   /** The services, and why init scripts may be missing among them. */
   record Found(Map<String, Value> services, Optional<String> failure) {}
 
-  record Spec(@Canonical.Added @Canonical.Omitted Language language) {}
+  record Spec(@Canonical.Omitted Language language) {}
 
   private static final String STATUS_OF_ALL =
       "# service --status-all\n"

@@ -10,7 +10,6 @@ import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import dev.plumb.value.Wildcards;
 import java.time.Duration;
@@ -44,18 +43,16 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
                   "In Ansible content, !local and !min leave out local facts. One probe gathers all others.",
               example = "[network]")
           List<String> gatherSubset,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "The directory of the files NAME.fact, which become ansible_local.NAME. Default: /etc/ansible/facts.d.",
               example = "/etc/facts.d")
           Optional<String> factPath,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The time that file systems and LVM have to answer. Default: 10 seconds.",
               example = "30")
           Optional<Duration> gatherTimeout,
-      @Canonical.Added Language language) {
+      Language language) {
 
     boolean excludesLocal() {
       List<String> subsets =

@@ -20,7 +20,6 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -73,15 +72,13 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
       @Arg(doc = "Whether it applies to all files below the directory, too.", aliases = "recurse")
           boolean recursive,
       @Arg(doc = "Whether symbolic links are followed.", defaultValue = "true") boolean follow,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether the mask is calculated again: default does so unless the entry is the mask.",
               example = "no_mask",
               defaultValue = "default")
           Mask recalculateMask,
-      @Canonical.Added
-          @Arg(doc = "Must be false: the module manages POSIX lists.", example = "false")
+      @Arg(doc = "Must be false: the module manages POSIX lists.", example = "false")
           boolean useNfsv4Acls)
       implements StatesEffects {
 

@@ -14,7 +14,6 @@ import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.PlacesContents;
 import dev.plumb.remote.Command;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
@@ -68,20 +67,18 @@ record CopySpec(
                 "Whether a symbolic link at the destination is followed. By default the file"
                     + " replaces it. A replaced link does not return; that edit gets a warning.")
         boolean follow,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The SHA-1 digest that the new file must have.",
             example = "6fcf9dfbd479ed82697fee719b9f8c610a11ff2a")
         Optional<String> checksum,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether missing directories above dest are made. They belong to the task's user, and have directory_mode or else 0755.")
         boolean parents,
     WriteOptions write,
     ValidationCommand.Option validation,
     FileLabels labels,
-    @Canonical.Added Language language)
+    Language language)
     implements LabelledModule.Labelled, PlacesContents {
 
   // Arguments: the file, its digest, a further validation.

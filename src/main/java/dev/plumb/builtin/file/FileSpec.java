@@ -9,7 +9,6 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
@@ -64,17 +63,16 @@ record FileSpec(
         Optional<FileTime> modificationTime,
     @Arg(doc = "The time of the last access, like modification_time.", example = "preserve")
         Optional<FileTime> accessTime,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The format of modification_time, as strptime reads it. Default: %Y%m%d%H%M.%S.",
             example = "'%Y-%m-%d'")
         Optional<String> modificationTimeFormat,
-    @Canonical.Added @Arg(doc = "The format of access_time.", example = "'%Y-%m-%d'")
+    @Arg(doc = "The format of access_time.", example = "'%Y-%m-%d'")
         Optional<String> accessTimeFormat,
     @Arg(doc = "Accepted for Ansible compatibility; ignored: the module writes no content.")
         boolean unsafeWrites,
     FileLabels labels,
-    @Canonical.Added Language language)
+    Language language)
     implements LabelledModule.Labelled, StatesEffects {
 
   /** What a path must be. */

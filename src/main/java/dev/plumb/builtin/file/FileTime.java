@@ -6,7 +6,6 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.language.function.python.PyError;
 import dev.plumb.language.function.python.TimeFormat;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
@@ -19,7 +18,6 @@ import java.util.Optional;
  *
  * @param text {@code NOW}, {@code PRESERVE}, or a time in the time zone of the host
  */
-@Canonical.StoredAs("")
 record FileTime(String text) {
 
   static final FileTime NOW = new FileTime("NOW");

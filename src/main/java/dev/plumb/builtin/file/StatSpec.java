@@ -3,7 +3,6 @@ package dev.plumb.builtin.file;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.module.Arg;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 
 /** What module {@code stat} is asked for. */
@@ -34,9 +33,7 @@ record StatSpec(
             ansibleDefault = "true",
             aliases = {"attr", "attributes"})
         boolean getAttributes,
-    @Canonical.Added
-        @Arg(doc = "Whether to return selinux_context, as a list of user, role, type and level.")
+    @Arg(doc = "Whether to return selinux_context, as a list of user, role, type and level.")
         boolean getSelinuxContext,
-    @Canonical.Added @Arg(doc = "Whether to return md5, as Ansible did before 2.16.")
-        boolean getMd5,
-    @Canonical.Added Language language) {}
+    @Arg(doc = "Whether to return md5, as Ansible did before 2.16.") boolean getMd5,
+    Language language) {}

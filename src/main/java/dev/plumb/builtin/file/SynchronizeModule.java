@@ -83,16 +83,15 @@ public final class SynchronizeModule
               example = "['--exclude=.git']")
           List<String> rsyncOpts,
       RsyncOptions ignored,
-      @Canonical.Added Rsync.Args rsync,
-      @Canonical.Added
-          @Canonical.Omitted
+      Rsync.Args rsync,
+      @Canonical.Omitted
           @Arg(
               doc = "Whether to decrypt vault files of the control machine.",
               defaultValue = "true",
               ansibleDefault = "false")
           boolean decrypt,
-      @Canonical.Added PatternFiles patternFiles,
-      @Canonical.Added Language language)
+      PatternFiles patternFiles,
+      Language language)
       implements StatesEffects {
 
     Spec {
@@ -222,29 +221,22 @@ public final class SynchronizeModule
           boolean setRemoteUser,
       @Arg(doc = "The command that starts rsync on the peer.", example = "sudo rsync")
           Optional<String> rsyncPath,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "With remote_src: whether to rename all new files at the end (default: true).",
               example = "false")
           Optional<Boolean> delayUpdates,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "With remote_src: the seconds without data after which rsync fails.",
               example = "60")
           Optional<Integer> rsyncTimeout,
-      @Canonical.Added @Arg(doc = "The SSH port of the peer.", example = "22")
-          Optional<Integer> destPort,
-      @Canonical.Added
-          @Arg(
-              doc = "The key for the peer, on the host that runs rsync.",
-              example = "~/.ssh/deploy")
+      @Arg(doc = "The SSH port of the peer.", example = "22") Optional<Integer> destPort,
+      @Arg(doc = "The key for the peer, on the host that runs rsync.", example = "~/.ssh/deploy")
           Optional<String> privateKey,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether ssh verifies the host key of the peer (default: true).",
               example = "false")
           Optional<Boolean> verifyHost,
-      @Canonical.Added @Arg(doc = "Whether ssh can share its connection to the peer.")
+      @Arg(doc = "Whether ssh can share its connection to the peer.")
           boolean sshConnectionMultiplexing) {}
 
   /** What a probe finds. */

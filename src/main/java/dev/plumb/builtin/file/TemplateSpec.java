@@ -59,23 +59,21 @@ record TemplateSpec(
             example = "iso-8859-1",
             defaultValue = "utf-8")
         String outputEncoding,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "The mode of the directories in src, and of those that parents makes. If dest or its parent keeps another mode, an edit gets a warning.",
             example = "'0755'")
         Optional<ModeChange> directoryMode,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether missing directories above dest are made. They belong to the task's user, and have directory_mode or else 0755.")
         boolean parents,
-    @Canonical.Added JinjaOptions jinja,
+    JinjaOptions jinja,
     WriteOptions write,
     ValidationCommand.Option validation,
     FileLabels labels,
-    @Canonical.Added Language language,
-    @Canonical.Added @Canonical.Omitted CorrectedTemplate corrected)
+    Language language,
+    @Canonical.Omitted CorrectedTemplate corrected)
     implements LabelledModule.Labelled, PlacesContents {
 
   private static final Pattern ENDING = Pattern.compile("\\.ftlh?$");

@@ -20,7 +20,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,42 +55,32 @@ public final class FirewalldModule
       @Arg(doc = "Whether to change the permanent configuration.") boolean permanent,
       @Arg(doc = "Whether to change the running firewall. Default: if not permanent.")
           boolean immediate,
-      @Canonical.Added @Arg(doc = "A protocol.", example = "ospf") Optional<String> protocol,
-      @Canonical.Added @Arg(doc = "A type of ICMP to block.", example = "echo-request")
-          Optional<String> icmpBlock,
-      @Canonical.Added
-          @Arg(
-              doc = "Whether the zone accepts only the types of ICMP that it lists.",
-              example = "true")
+      @Arg(doc = "A protocol.", example = "ospf") Optional<String> protocol,
+      @Arg(doc = "A type of ICMP to block.", example = "echo-request") Optional<String> icmpBlock,
+      @Arg(doc = "Whether the zone accepts only the types of ICMP that it lists.", example = "true")
           Optional<Boolean> icmpBlockInversion,
-      @Canonical.Added @Arg(doc = "Whether the zone masquerades.", example = "true")
-          Optional<Boolean> masquerade,
-      @Canonical.Added
-          @Arg(
+      @Arg(doc = "Whether the zone masquerades.", example = "true") Optional<Boolean> masquerade,
+      @Arg(
               doc = "Whether the zone forwards between its own interfaces and sources.",
               example = "true")
           Optional<Boolean> forward,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "A forwarded port: one mapping with port, proto, toport and perhaps toaddr.",
               example = "[{port: 80, proto: tcp, toport: 8080}]")
           List<ForwardedPort> portForward,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The target of the zone: default, ACCEPT, DROP or %%REJECT%%. Only permanent.",
               example = "DROP")
           Optional<String> target,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The time after which the running firewall drops the setting; 0 means never.",
               example = "600")
           Optional<Duration> timeout,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether only the permanent configuration is changed while firewalld does not run. In Ansible content, a task that is only permanent needs no daemon.")
           boolean offline,
-      @Canonical.Added Language language)
+      Language language)
       implements StatesEffects {
 
     Spec {

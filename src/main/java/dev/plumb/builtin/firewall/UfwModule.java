@@ -24,7 +24,6 @@ import dev.plumb.restore.Thing;
 import dev.plumb.restore.Undoable;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,17 +138,13 @@ public final class UfwModule
       @Arg(doc = "Whether the rule logs new connections.") boolean log,
       @Arg(doc = "How much ufw logs: off, on, low, medium, high or full.", example = "low")
           Optional<String> logging,
-      @Canonical.Added
-          @Arg(doc = "With route: the incoming interface.", example = "eth0", aliases = "if_in")
+      @Arg(doc = "With route: the incoming interface.", example = "eth0", aliases = "if_in")
           Optional<String> interfaceIn,
-      @Canonical.Added
-          @Arg(doc = "With route: the outgoing interface.", example = "eth1", aliases = "if_out")
+      @Arg(doc = "With route: the outgoing interface.", example = "eth1", aliases = "if_out")
           Optional<String> interfaceOut,
-      @Canonical.Added
-          @Arg(doc = "The number of a new rule. Default: after all others.", example = "1")
+      @Arg(doc = "The number of a new rule. Default: after all others.", example = "1")
           Optional<Integer> insert,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "What \"insert\" counts from: with zero the first rule is 1, otherwise the named rule is 0. A rule beyond the last one is appended.",
               example = "first-ipv4",

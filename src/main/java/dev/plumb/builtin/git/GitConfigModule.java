@@ -22,7 +22,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -73,7 +72,7 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
               example = "add",
               defaultValue = "replace-all")
           AddMode addMode,
-      @Canonical.Added Language language) {
+      Language language) {
 
     Spec {
       value = value.filter(text -> !text.isEmpty());

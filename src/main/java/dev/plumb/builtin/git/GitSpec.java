@@ -7,7 +7,6 @@ import dev.plumb.module.internal.MakesCheckout;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.shell.ShellQuote;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import java.net.URI;
@@ -73,44 +72,35 @@ record GitSpec(
         Optional<String> sshOpts,
     @Arg(doc = "The git program.", example = "/opt/git/bin/git", defaultValue = "git")
         String executable,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "The umask for the files of the checkout. It acts only on what is fetched from now on; an edit gets a warning.",
             example = "'027'")
         Optional<FileMode> umask,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "A repository on the host whose objects a new checkout borrows." + Creation.DOC,
             example = "/var/cache/app.git")
         Optional<RemotePath> reference,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "Where the directory .git is kept instead of in dest. An existing one is moved.",
             example = "/srv/app.git")
         Optional<RemotePath> separateGitDir,
-    @Canonical.Added
-        @Arg(doc = "Whether dest is a repository without files, with all branches and tags.")
+    @Arg(doc = "Whether dest is a repository without files, with all branches and tags.")
         boolean bare,
-    @Canonical.Added
-        @Arg(doc = "Whether submodules follow their branches instead of the recorded commits.")
+    @Arg(doc = "Whether submodules follow their branches instead of the recorded commits.")
         boolean trackSubmodules,
-    @Canonical.Added
-        @Arg(
-            doc = "Whether the commit or tag must have a valid signature before it is checked out.")
+    @Arg(doc = "Whether the commit or tag must have a valid signature before it is checked out.")
         boolean verifyCommit,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "With verify_commit: the fingerprints of the accepted keys.",
             example = "[0123456789ABCDEF0123456789ABCDEF01234567]",
             aliases = "gpg_whitelist")
         List<String> gpgAllowlist,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "A file to keep as an archive of the checkout: .zip, .tar, .tar.gz or .tgz.",
             example = "/tmp/app.tar.gz")
         Optional<RemotePath> archive,
-    @Canonical.Added @Arg(doc = "The prefix of the paths in the archive.", example = "app/")
+    @Arg(doc = "The prefix of the paths in the archive.", example = "app/")
         Optional<String> archivePrefix)
     implements StatesEffects, MakesCheckout {
 

@@ -5,7 +5,6 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +23,6 @@ record IptablesChainSpec(
                 "For a built-in chain: names the separate chain plumb-NAME, so that several tasks"
                     + " can each have rules in it. A name must be unique in its table. The order among such chains is not defined.",
             example = "ports")
-        @Canonical.Added
         Optional<String> name,
     @Arg(
             doc = "The rules in order, each with the arguments of a rule in module iptables.",

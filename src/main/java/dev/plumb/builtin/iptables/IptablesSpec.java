@@ -5,7 +5,6 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,8 +37,7 @@ record IptablesSpec(
                     + " rule, to delete it.")
         boolean chainManagement,
     LockoutOptions risk,
-    @Canonical.Added
-        @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb resolves no addresses.")
+    @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb resolves no addresses.")
         boolean numeric)
     implements StatesEffects {
 

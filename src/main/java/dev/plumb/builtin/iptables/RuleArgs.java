@@ -1,7 +1,6 @@
 package dev.plumb.builtin.iptables;
 
 import dev.plumb.module.Arg;
-import dev.plumb.value.Canonical;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +89,7 @@ record RuleArgs(
             example = "192.0.2.7")
         Optional<String> gateway,
     @Arg(doc = "With jump DSCP: the value to set.", example = "\"8\"") Optional<String> setDscpMark,
-    @Canonical.Added @Arg(doc = "With jump DSCP: the class to set.", example = "AF41")
+    @Arg(doc = "With jump DSCP: the class to set.", example = "AF41")
         Optional<String> setDscpMarkClass) {
 
   RuleArgs {

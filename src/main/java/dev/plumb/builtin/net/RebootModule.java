@@ -16,7 +16,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.List;
@@ -57,19 +56,16 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
               example = "Back in five minutes",
               defaultValue = "Reboot initiated by plumb")
           String msg,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Directories that are searched first for the programs of reboot_command.",
               example = "[/lib/molly-guard]")
           List<String> searchPaths,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "A line for sh whose output differs after a reboot. Default: the kernel's boot ID.",
               example = "uptime -s")
           Optional<String> bootTimeCommand,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Accepted for Ansible compatibility; ignored: the timeout of the connection applies to each attempt.",
               example = "5")

@@ -25,7 +25,6 @@ import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
@@ -104,44 +103,36 @@ public final class UriModule
               example = "none",
               defaultValue = "safe")
           Redirects followRedirects,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "A file to send as the body: next to the playbook, or with remote_src on the host.",
               example = "release.tar.gz",
               from = Arg.Source.FILE,
               onHostWhen = "remote_src")
           Optional<FileSource> src,
-      @Canonical.Added @Arg(doc = "Whether src and the files of a form are paths on the host.")
-          boolean remoteSrc,
-      @Canonical.Added
-          @Arg(
+      @Arg(doc = "Whether src and the files of a form are paths on the host.") boolean remoteSrc,
+      @Arg(
               doc = "A file or a directory on the host to store the response in.",
               example = "/tmp/status.json")
           Optional<RemotePath> dest,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "A path on the host. Nothing is sent if it exists.",
               example = "/var/lib/app/registered")
           Optional<RemotePath> creates,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "A path on the host. The request is sent only if it exists.",
               example = "/var/lib/app/token")
           Optional<RemotePath> removes,
-      @Canonical.Added @Arg(doc = "Whether to ask caches on the way for a new response.")
-          boolean force,
-      @Canonical.Added @Arg(doc = "Whether to write into a dest that is a mount point.")
-          boolean unsafeWrites,
-      @Canonical.Added
-          @Arg(
+      @Arg(doc = "Whether to ask caches on the way for a new response.") boolean force,
+      @Arg(doc = "Whether to write into a dest that is a mount point.") boolean unsafeWrites,
+      @Arg(
               doc =
                   "Whether the server chooses the method of the login, which can also be Digest. By default, the first request contains the user.")
           boolean negotiateAuth,
-      @Canonical.Added HttpOptions http,
-      @Canonical.Added Permissions access,
-      @Canonical.Added FileLabels labels,
-      @Canonical.Added Language language)
+      HttpOptions http,
+      Permissions access,
+      FileLabels labels,
+      Language language)
       implements ChangesNothing.ByArguments, LabelledModule.Labelled, AsksServers {
 
     @Override
@@ -155,7 +146,6 @@ public final class UriModule
               || (AnsibleRule.URI_NEGOTIATES_LOGIN.appliesTo(language) && !forceBasicAuth));
     }
 
-    @Canonical.StoredAs("")
     record Method(String method) {
 
       public static Method of(String text) {

@@ -17,7 +17,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.BoundedRegex;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -93,16 +92,12 @@ public final class WaitForModule
           Duration connectTimeout,
       @Arg(doc = "The message after a timeout.", example = "etcd did not start")
           Optional<String> msg,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "For drained: the states in which a connection counts as open. Default: those from established to time_wait.",
               example = "[ESTABLISHED]")
           List<ConnectionState> activeConnectionStates,
-      @Canonical.Added
-          @Arg(
-              doc = "For drained: hosts whose IPv4 connections do not count.",
-              example = "[192.0.2.5]")
+      @Arg(doc = "For drained: hosts whose IPv4 connections do not count.", example = "[192.0.2.5]")
           List<String> excludeHosts)
       implements AsksServers {
 

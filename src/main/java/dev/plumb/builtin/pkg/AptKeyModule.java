@@ -19,7 +19,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -57,10 +56,7 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
           Optional<RemotePath> keyring,
       @Arg(doc = "Whether apt trusts the key.", example = "absent", defaultValue = "present")
           Presence state,
-      @Canonical.Added
-          @Arg(
-              doc = "Whether to verify the certificate of the URL. Default: true.",
-              example = "false")
+      @Arg(doc = "Whether to verify the certificate of the URL. Default: true.", example = "false")
           Optional<Boolean> validateCerts)
       implements StatesEffects {
 

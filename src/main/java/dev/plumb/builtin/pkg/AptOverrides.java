@@ -1,7 +1,6 @@
 package dev.plumb.builtin.pkg;
 
 import dev.plumb.module.Arg;
-import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,22 +29,19 @@ record AptOverrides(
         Optional<Integer> policyRcD,
     @Arg(doc = "Whether an installation or upgrade fails if it must remove other packages.")
         boolean failOnAutoremove,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Options of dpkg without their dashes, separated by commas. Default: force-confdef,force-confold, which keep changed configuration files.",
             example = "force-confnew")
         List<String> dpkgOptions,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "How often apt retries a download of the package lists. Default: the configuration of the host.",
             example = "5")
         Optional<Integer> updateCacheRetries,
-    @Canonical.Added @Arg(doc = "The longest time between those attempts.", example = "12")
+    @Arg(doc = "The longest time between those attempts.", example = "12")
         Optional<Duration> updateCacheRetryMaxDelay,
-    @Canonical.Added
-        @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python library.")
+    @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python library.")
         boolean autoInstallModuleDeps) {
 
   static final AptOverrides NONE = retrying(Optional.empty(), Optional.empty());

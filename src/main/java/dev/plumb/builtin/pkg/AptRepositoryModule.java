@@ -25,7 +25,6 @@ import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
@@ -80,21 +79,17 @@ public final class AptRepositoryModule
               defaultValue = "true",
               aliases = "update-cache")
           boolean updateCache,
-      @Canonical.Added
-          @Arg(doc = "How often apt retries a download of the package lists.", example = "5")
+      @Arg(doc = "How often apt retries a download of the package lists.", example = "5")
           Optional<Integer> updateCacheRetries,
-      @Canonical.Added @Arg(doc = "The longest time between those attempts.", example = "12")
+      @Arg(doc = "The longest time between those attempts.", example = "12")
           Optional<Duration> updateCacheRetryMaxDelay,
-      @Canonical.Added
-          @Arg(doc = "The release of Ubuntu for a PPA (default: the host's).", example = "noble")
+      @Arg(doc = "The release of Ubuntu for a PPA (default: the host's).", example = "noble")
           Optional<String> codename,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Accepted for Ansible compatibility; ignored: the certificate of Launchpad is always verified.")
           boolean validateCerts,
-      @Canonical.Added
-          @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python library.")
+      @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python library.")
           boolean installPythonApt)
       implements StatesEffects {
 

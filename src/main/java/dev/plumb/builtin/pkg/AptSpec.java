@@ -6,7 +6,6 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +28,7 @@ record AptSpec(
             example = "latest",
             defaultValue = "present")
         State state,
-    @Canonical.Widened
-        @Arg(
+    @Arg(
             doc =
                 "Whether to update the package lists before installing. With state present, a task whose packages are"
                     + " all installed updates nothing. Without the argument, Ansible content gets them on a host that has none.",
@@ -91,12 +89,11 @@ record AptSpec(
             example = "300",
             defaultValue = "120")
         Duration lockTimeout,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether to delete all downloaded packages. With \"name\": only if the task changes packages.")
         boolean clean,
-    @Canonical.Added Language language)
+    Language language)
     implements Housekeeping.FollowsLists, StatesEffects {
 
   enum State {

@@ -76,18 +76,15 @@ public final class Deb822RepositoryModule
       @Arg(doc = "Whether the repository exists.", example = "absent", defaultValue = "present")
           Presence state,
       @Arg(doc = "The mode of the file.", example = "'0644'", defaultValue = "0644") FileMode mode,
-      @Canonical.Added
-          @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python.")
+      @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python.")
           boolean installPythonDebian,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The only packages that apt takes from it; needs apt 3.1.",
               example = "[docker-ce]")
           List<String> include,
-      @Canonical.Added
-          @Arg(doc = "Packages that apt does not take from it; needs apt 3.1.", example = "[runc]")
+      @Arg(doc = "Packages that apt does not take from it; needs apt 3.1.", example = "[runc]")
           List<String> exclude,
-      @Canonical.Added @Canonical.Omitted Language language)
+      @Canonical.Omitted Language language)
       implements FetchesNewest, StatesEffects {
 
     /** The arguments about how apt checks the repository, by the fields that they set. */
@@ -215,7 +212,7 @@ public final class Deb822RepositoryModule
       boolean keyExists,
       KeyAtSource download,
       Optional<Layout> layout,
-      @Canonical.Added @Canonical.Omitted List<Diagnostic> conflicts) {
+      @Canonical.Omitted List<Diagnostic> conflicts) {
 
     State(String sources, String key, boolean keyExists) {
       this(sources, key, keyExists, KeyAtSource.SAME, Optional.empty(), List.of());

@@ -15,7 +15,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +55,6 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
   }
 
   /** An answer as written; the choices of a list are joined as debconf stores them. */
-  @Canonical.StoredAs("")
   record Answer(String value) {
     public static Answer of(Value written) {
       return new Answer(

@@ -1,7 +1,6 @@
 package dev.plumb.builtin.pkg;
 
 import dev.plumb.module.Arg;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,8 +59,7 @@ record ManagerOptions(
     @Arg(doc = "With apk: whether to keep no lists and downloads.") boolean noCache,
     @Arg(doc = "With apk: whether an upgrade replaces versions that are no longer available.")
         boolean available,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "With zypper: whether to leave out recommended packages. Default: true in Ansible content.",
             example = "false")

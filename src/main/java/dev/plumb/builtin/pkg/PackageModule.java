@@ -26,7 +26,6 @@ import dev.plumb.restore.Restorer;
 import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,8 +78,7 @@ public final class PackageModule
               example = "latest",
               defaultValue = "present")
           State state,
-      @Canonical.Widened
-          @Arg(
+      @Arg(
               doc =
                   "Whether to update the package lists before installing. A task whose packages are"
                       + " all installed updates nothing. With state latest, apk and pacman always do, which is a change. Without the argument, Ansible content gets them on a Debian host that has none.",
@@ -122,36 +120,29 @@ public final class PackageModule
               example = "auto",
               aliases = "use_backend")
           Optional<String> use,
-      @Canonical.Added
-          @Arg(
-              doc = "Whether to leave out packages that are not installed.",
-              aliases = "only_upgrade")
+      @Arg(doc = "Whether to leave out packages that are not installed.", aliases = "only_upgrade")
           boolean updateOnly,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether to upgrade all packages; on Debian also how, as in apt.",
               example = "yes",
               defaultValue = "no")
           AptSpec.Upgrade upgrade,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "On Debian: a package to install from a path or a URL.",
               example = "/tmp/agent.deb")
           Optional<String> deb,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "On Debian: the release to install packages from." + AptCreations.DOC,
               example = "bookworm-backports")
           Optional<String> defaultRelease,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "On Debian: the timeout for the lock of another apt. Default: 120 seconds. dnf waits by itself.",
               example = "300")
           Optional<Duration> lockTimeout,
-      @Canonical.Added AptOverrides overrides,
-      @Canonical.Added ManagerOptions options,
-      @Canonical.Added Language language)
+      AptOverrides overrides,
+      ManagerOptions options,
+      Language language)
       implements Housekeeping.FollowsLists, StatesEffects {
 
     Spec {

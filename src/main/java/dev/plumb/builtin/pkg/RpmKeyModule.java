@@ -14,7 +14,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -34,15 +33,11 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
           String key,
       @Arg(doc = "Whether rpm trusts it.", example = "absent", defaultValue = "present")
           Presence state,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The fingerprints, of which the key must have one.",
               example = "EBC6 E12C 62B1 C734 026B 2122 A20E 5214 6B8D 79E6")
           List<String> fingerprint,
-      @Canonical.Added
-          @Arg(
-              doc = "Whether to verify the certificate of the URL. Default: true.",
-              example = "false")
+      @Arg(doc = "Whether to verify the certificate of the URL. Default: true.", example = "false")
           Optional<Boolean> validateCerts)
       implements StatesEffects {
 

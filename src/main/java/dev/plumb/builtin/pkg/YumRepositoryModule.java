@@ -11,7 +11,6 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,12 +73,11 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
       Permissions access,
       WriteOptions write,
       FileLabels labels,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The directory of the file. Default: /etc/yum.repos.d.",
               example = "/etc/dnf/repos.d")
           Optional<RemotePath> reposdir,
-      @Canonical.Added YumRepositorySettings settings)
+      YumRepositorySettings settings)
       implements LabelledModule.Labelled, StatesEffects {
 
     Spec {

@@ -14,7 +14,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 
 /** Sets a boolean of SELinux, at once and optionally for later boots. */
 public final class SebooleanModule
@@ -24,8 +23,7 @@ public final class SebooleanModule
       @Arg(doc = "The boolean.", example = "httpd_can_network_connect") String name,
       @Arg(doc = "Its value.", example = "true") Boolean state,
       @Arg(doc = "Whether the value is kept after a reboot.") boolean persistent,
-      @Canonical.Added
-          @Arg(doc = "Whether to set the stored value without asking the kernel, as in a chroot.")
+      @Arg(doc = "Whether to set the stored value without asking the kernel, as in a chroot.")
           boolean ignoreSelinuxState) {
 
     Spec {

@@ -10,7 +10,6 @@ import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -67,37 +66,31 @@ record ServiceSpec(
             example = "boot",
             defaultValue = "default")
         String runlevel,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "The systemd to address: the system's, the one of the task's user, or with global the unit files of all users.",
             example = "user",
             defaultValue = "system")
         ManagerScope scope,
-    @Canonical.Added
-        @Arg(doc = "Whether the task ends without waiting for the unit to start or stop.")
+    @Arg(doc = "Whether the task ends without waiting for the unit to start or stop.")
         boolean noBlock,
-    @Canonical.Added
-        @Arg(doc = "Whether enabling and masking replace symbolic links that are in the way.")
+    @Arg(doc = "Whether enabling and masking replace symbolic links that are in the way.")
         boolean force,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "Whether systemd executes itself again first, which is a change in every run.",
             aliases = "daemon-reexec")
         boolean daemonReexec,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "Further words for an init script, after the action. Not used with systemd.",
             example = "eth0",
             aliases = "args")
         Optional<String> arguments,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether the task fails if the host has no such service (default: true). With false, the task is then ok.",
             example = "false")
         Optional<Boolean> mustExist,
-    @Canonical.Added Language language)
+    Language language)
     implements ManagesUnits, StatesEffects {
 
   /**

@@ -17,7 +17,6 @@ import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
 
@@ -37,10 +36,9 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
               doc =
                   "In Ansible content: whether a change can leave an invalid configuration, as between two MPMs. Otherwise it is never checked.")
           boolean ignoreConfigcheck,
-      @Canonical.Added
-          @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb has no such warning.")
+      @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb has no such warning.")
           boolean warnMpmAbsent,
-      @Canonical.Added Language language)
+      Language language)
       implements StatesEffects {
 
     Spec {

@@ -43,7 +43,6 @@ import dev.plumb.restore.Words;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
@@ -106,15 +105,11 @@ public final class AuthorizedKeyModule
           Optional<RemotePath> path,
       @Arg(doc = "Whether to create and protect the directory of the file.", defaultValue = "true")
           boolean manageDir,
-      @Canonical.Added
-          @Arg(doc = "Whether a symbolic link at the path is followed; else it is replaced.")
+      @Arg(doc = "Whether a symbolic link at the path is followed; else it is replaced.")
           boolean follow,
-      @Canonical.Added
-          @Arg(
-              doc = "Whether to verify the certificate of a URL. Default: true.",
-              example = "false")
+      @Arg(doc = "Whether to verify the certificate of a URL. Default: true.", example = "false")
           Optional<Boolean> validateCerts,
-      @Canonical.Added Language language)
+      Language language)
       implements ManagedPart.Source, StatesEffects {
 
     Spec {

@@ -27,7 +27,6 @@ import dev.plumb.restore.Thing;
 import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -105,10 +104,9 @@ public final class CronModule
                       + Creation.DOC,
               example = "ansible",
               ansibleDefault = "ansible")
-          @Canonical.Added
           Optional<Crontab.Marker> marker,
-      @Canonical.Added CronOptions options,
-      @Canonical.Added Language language)
+      CronOptions options,
+      Language language)
       implements StatesEffects {
 
     Spec {

@@ -18,7 +18,6 @@ import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -47,7 +46,7 @@ public final class CronvarModule
               example = "etcd")
           Optional<String> cronFile,
       CronOptions options,
-      @Canonical.Added Language language)
+      Language language)
       implements StatesEffects {
 
     Spec {

@@ -22,7 +22,6 @@ import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
@@ -50,18 +49,13 @@ public final class GroupModule
           boolean local,
       @Arg(doc = "Whether the group must exist.", example = "absent", defaultValue = "present")
           Presence state,
-      @Canonical.Added
-          @Arg(
-              doc =
-                  "With state absent: whether to delete a group that is the primary one of a user.")
+      @Arg(doc = "With state absent: whether to delete a group that is the primary one of a user.")
           boolean force,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The smallest ID for a new group. Default: /etc/login.defs." + Creation.DOC,
               example = "2000")
           Optional<Integer> gidMin,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "The largest ID for a new group. Default: /etc/login.defs." + Creation.DOC,
               example = "2999")
           Optional<Integer> gidMax)

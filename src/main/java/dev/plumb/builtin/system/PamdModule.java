@@ -69,8 +69,8 @@ public final class PamdModule
               defaultValue = "/etc/pam.d")
           RemotePath path,
       WriteOptions write,
-      @Canonical.Added Language language,
-      @Canonical.Added @Canonical.Omitted EmptyList emptyList) {
+      Language language,
+      @Canonical.Omitted EmptyList emptyList) {
 
     Spec {
       // In Ansible content, an empty string replaces the arguments with none.

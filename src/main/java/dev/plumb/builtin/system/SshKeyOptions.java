@@ -39,12 +39,11 @@ record SshKeyOptions(
             doc = "The comment of a new key. Default: the user and the host." + Creation.DOC,
             example = "backups")
         Optional<String> sshKeyComment,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The passphrase of a new key. Default: none." + Creation.DOC,
             example = "${key_passphrase}")
         Optional<Secret> sshKeyPassphrase,
-    @Canonical.Added @Canonical.Omitted Language language) {
+    @Canonical.Omitted Language language) {
 
   /** The key, as it is reported: its public part may be missing. */
   record Key(String file, String publicKey, String fingerprint) {}

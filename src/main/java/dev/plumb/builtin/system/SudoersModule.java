@@ -25,7 +25,6 @@ import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
@@ -78,8 +77,7 @@ public final class SudoersModule
           RemotePath sudoersPath,
       @Arg(doc = "Whether the rule exists.", example = "absent", defaultValue = "present")
           Presence state,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Whether visudo checks the rule first: required, detect for hosts that have visudo, or absent.",
               example = "detect",

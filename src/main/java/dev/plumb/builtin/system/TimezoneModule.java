@@ -19,7 +19,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.restore.Reversible;
 import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import java.util.List;
@@ -51,10 +50,9 @@ public final class TimezoneModule
 
   record Spec(
       @Arg(doc = "The time zone.", example = "Europe/Berlin") Optional<String> name,
-      @Canonical.Added
-          @Arg(doc = "The time that the hardware clock keeps.", example = "UTC", aliases = "rtc")
+      @Arg(doc = "The time that the hardware clock keeps.", example = "UTC", aliases = "rtc")
           Optional<Clock> hwclock,
-      @Canonical.Added Language language) {
+      Language language) {
     Spec {
       if (name.isEmpty() && hwclock.isEmpty()) {
         throw new IllegalArgumentException("must have \"name\" or \"hwclock\"");

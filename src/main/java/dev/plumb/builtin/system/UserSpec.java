@@ -7,7 +7,6 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.UserName;
@@ -93,20 +92,17 @@ record UserSpec(
     @Arg(doc = "With state absent: whether to delete a user who is logged in.") boolean force,
     PasswordAgeing ageing,
     SshKeyOptions sshKey,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The smallest ID for a new user. Default: /etc/login.defs." + Creation.DOC,
             example = "2000")
         Optional<Integer> uidMin,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The largest ID for a new user. Default: /etc/login.defs." + Creation.DOC,
             example = "2999")
         Optional<Integer> uidMax,
-    @Canonical.Added
-        @Arg(doc = "The SELinux user of a new user." + Creation.DOC, example = "user_u")
+    @Arg(doc = "The SELinux user of a new user." + Creation.DOC, example = "user_u")
         Optional<String> seuser,
-    @Canonical.Added OtherSystems otherSystems)
+    OtherSystems otherSystems)
     implements ManagedPart.Source, StatesEffects {
 
   /** The arguments for macOS, BSD and Solaris, which Ansible ignores on Linux too. */

@@ -1,6 +1,5 @@
 package dev.plumb.builtin.system;
 
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
 import dev.plumb.value.UserName;
 import java.time.LocalDate;
@@ -44,7 +43,7 @@ sealed interface UserState {
       boolean hasHome,
       PasswordAgeing ageing,
       Optional<SshKeyOptions.Key> key,
-      @Canonical.Added Directory directory)
+      Directory directory)
       implements UserState {
 
     Present(

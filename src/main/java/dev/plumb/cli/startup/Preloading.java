@@ -3,7 +3,6 @@ package dev.plumb.cli.startup;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.module.Arg;
 import dev.plumb.remote.ShellScript;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RecordComponents;
 import java.lang.reflect.RecordComponent;
 import java.text.DecimalFormatSymbols;
@@ -20,7 +19,7 @@ public final class Preloading {
   private static final Set<String> COMMANDS =
       Set.of("ansible-playbook", "apply", "check", "plan", "up", "train");
 
-  record Sample(@Arg(doc = "") @Canonical.Added boolean argument) {}
+  record Sample(@Arg(doc = "") boolean argument) {}
 
   private Preloading() {}
 

@@ -48,7 +48,7 @@ abstract class PluginModule implements OpaqueModule<PluginModule.Spec, PluginMod
           Value.Entries arguments,
       @Arg(doc = "The Python on the host.", example = "/usr/bin/python3", orVariable = true)
           Optional<String> ansiblePythonInterpreter,
-      @Canonical.Added @Canonical.Omitted Language language) {
+      @Canonical.Omitted Language language) {
     boolean followsAnsible() {
       return AnsibleRule.PLUGIN_MODULE_CALLS.appliesTo(language);
     }

@@ -45,7 +45,7 @@ public record Inherited(
     List<Value> notifies,
     List<Set<String>> includeTags,
     List<Diagnostic> defects,
-    @Canonical.Added @Canonical.Omitted Map<String, Binding> bindings) {
+    @Canonical.Omitted Map<String, Binding> bindings) {
 
   /**
    * A variable of a looped include, with the loop's variables that its templates mean.

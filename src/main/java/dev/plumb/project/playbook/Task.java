@@ -5,7 +5,6 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,7 +45,7 @@ public record Task(
     Inherited inherited,
     Optional<Loop> loop,
     Optional<String> register,
-    @Canonical.Added Optional<Value.Entries> projections,
+    Optional<Value.Entries> projections,
     Optional<List<Value>> changedWhen,
     Optional<List<Value>> failedWhen,
     Optional<Retry> retry,

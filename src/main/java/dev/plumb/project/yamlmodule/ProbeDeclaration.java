@@ -41,7 +41,7 @@ sealed interface ProbeDeclaration {
       Set<Integer> statuses,
       AnswerFormat format,
       Value missing,
-      @Canonical.Added @Canonical.Omitted boolean concurrent)
+      @Canonical.Omitted boolean concurrent)
       implements ProbeDeclaration {
 
     @Override

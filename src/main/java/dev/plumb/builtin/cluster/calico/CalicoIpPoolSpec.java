@@ -7,7 +7,6 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.IpNetwork;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ record CalicoIpPoolSpec(
             doc = "The URLs of etcd: of each member, or just of this host's.",
             example = "['http://192.168.199.108:2379']")
         List<String> etcdEndpoints,
-    @Canonical.Added EtcdCertificates certificates,
+    EtcdCertificates certificates,
     @Arg(
             doc = "The path of the program calicoctl on the hosts.",
             example = "/usr/local/bin/calicoctl",
@@ -62,8 +61,7 @@ record CalicoIpPoolSpec(
             example = "/etc/calico/calicoctl.cfg",
             defaultValue = "/etc/calico/calicoctl.cfg")
         RemotePath config,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Further pools to keep, each with cidr and optionally ipip, nat_outgoing and disabled. \"only\" does not remove them.",
             example = "[{cidr: 198.51.100.0/24, nat_outgoing: true}]")

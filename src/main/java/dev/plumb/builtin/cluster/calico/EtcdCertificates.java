@@ -1,7 +1,6 @@
 package dev.plumb.builtin.cluster.calico;
 
 import dev.plumb.module.Arg;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The files with which calicoctl and the node reach an etcd that uses TLS. */
-@Canonical.StoredAs("")
 record EtcdCertificates(
     @Arg(doc = "The CA certificate of etcd.", example = "/etc/etcd/ca.crt")
         Optional<RemotePath> etcdCaCertFile,

@@ -4,7 +4,6 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +49,6 @@ record MesosAgentSpec(
                     + " \"PRINCIPAL:SECRET\". It is used if it exists. An agent that refuses the login is"
                     + " restarted.",
             example = "/run/mesos-agent/login")
-        @Canonical.Added
         Optional<RemotePath> loginFile,
     @Arg(doc = "The systemd service.", example = "mesos-agent", defaultValue = "mesos-agent")
         UnitName unit,

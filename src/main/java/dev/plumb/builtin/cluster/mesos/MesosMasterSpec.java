@@ -4,7 +4,6 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +50,6 @@ record MesosMasterSpec(
                     + " \"PRINCIPAL:SECRET\". It is used if it exists. A master that refuses the login is"
                     + " restarted.",
             example = "/run/mesos-master/login")
-        @Canonical.Added
         Optional<RemotePath> loginFile,
     @Arg(doc = "The systemd service.", example = "mesos-master", defaultValue = "mesos-master")
         UnitName unit,
@@ -65,8 +63,7 @@ record MesosMasterSpec(
                 "Whether growing from one master may remove its log, and with it the registry of"
                     + " agents.")
         boolean allowRegistryLoss,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether the number of masters may be even. With two, each restart interrupts the service.")
         boolean allowEven,

@@ -1,7 +1,6 @@
 package dev.plumb.builtin.cluster.preflight;
 
 import dev.plumb.module.Arg;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -59,22 +58,18 @@ record PreflightSpec(
                     + " package lists for the argument packages. Like architectures and packet_filter, it"
                     + " is only a warning on a host where a unit of the argument ports runs.",
             example = "[debian 12, ubuntu]")
-        @Canonical.Added
         List<String> systems,
     @Arg(
             doc = "Architectures that the host can have, as uname -m prints them (default: any).",
             example = "[x86_64]")
-        @Canonical.Added
         List<String> architectures,
     @Arg(
             doc = "Debian packages and absolute paths that must not exist.",
             example = "[docker-ce, /snap/bin/docker]")
-        @Canonical.Added
         List<String> conflicts,
     @Arg(
             doc = "Kernel settings, each with the values that it can have; the first is proposed.",
             example = "{net.ipv4.conf.all.rp_filter: ['1', '0']}")
-        @Canonical.Added
         Map<String, List<String>> sysctl,
     @Arg(
             doc =
@@ -82,83 +77,68 @@ record PreflightSpec(
                     + " forwarded packets, other than docker's.",
             example = "true",
             defaultValue = "false")
-        @Canonical.Added
         boolean packetFilter,
     @Arg(
             doc = "What to do if the argument address is a public one.",
             example = "refuse",
             defaultValue = "allow")
-        @Canonical.Added
         PublicAddress publicAddress,
     @Arg(
             doc = "A sentence that follows each problem of system, architecture or package.",
             example = "Or choose another stack.")
-        @Canonical.Added
         Optional<String> alternative,
     @Arg(
             doc = "Strings to report as a warning. Empty strings are ignored.",
             example = "['etcd_tls is not set.']")
-        @Canonical.Added
         List<String> warnings,
     @Arg(
             doc = "Strings that refuse the run with status 6. Empty strings are ignored.",
             example = "['The data directory cannot move.']")
-        @Canonical.Added
         List<String> refusals,
     @Arg(
             doc = "The groups of the host, to which serves and without_router refer.",
             example = "[etcd, docker]")
-        @Canonical.Added
         List<String> groups,
     @Arg(
             doc = "Ports of this host that others must reach. Nothing needs to listen on them.",
             example = "[{port: 2380, clients: [etcd]}]")
-        @Canonical.Added
         List<Service> serves,
     @Arg(doc = "A group whose hosts this one must reach without a router.", example = "docker")
-        @Canonical.Added
         Optional<String> withoutRouter,
     @Arg(
             doc =
                 "Ranges of containers. They must not overlap each other or contain the address of a host."
                     + " An overlap with a network of a host is a warning.",
             example = "[{name: container_cidr, cidr: 192.0.2.0/24}]")
-        @Canonical.Added
         List<Range> ranges,
     @Arg(
             doc =
                 "Programs that the run installs with apt. If one is missing, apt's sources must answer.",
             example = "[dockerd]")
-        @Canonical.Added
         List<String> installs,
     @Arg(
             doc =
                 "Images that the run pulls. If one is missing, its registry or a mirror must have it.",
             example = "['redis:7']")
-        @Canonical.Added
         List<String> pulls,
     @Arg(
             doc =
                 "Settings that dockerd will get, as JSON. Their mirrors and proxies count for pulls, like those on the host.",
             example = "'{\"registry-mirrors\": [\"https://mirror.example.org\"]}'")
-        @Canonical.Added
         Optional<String> dockerSettings,
     @Arg(
             doc = "Images that the first host builds, imports or loads if no host has them.",
             example = "[{image: 'base:latest', input: /srv/base.tar}]")
-        @Canonical.Added
         List<Creation> creates,
     @Arg(
             doc = "Like downloads, but subject to the argument strict.",
             example = "[{url: 'https://example.org/key', dest: /etc/key}]")
-        @Canonical.Added
         List<Download> fetches,
     @Arg(
             doc =
                 "Whether one host that lacks a file of downloads reads it, to compare its checksum.",
             example = "true",
             defaultValue = "false")
-        @Canonical.Added
         boolean checksums,
     @Arg(
             doc =
@@ -166,14 +146,12 @@ record PreflightSpec(
                     + " checksums stop the first run of a cluster. Otherwise they are warnings.",
             example = "true",
             defaultValue = "false")
-        @Canonical.Added
         boolean strict,
     @Arg(
             doc =
                 "Paths that show that the cluster exists, as does a running unit of the argument ports. The argument"
                     + " strict then has no effect.",
             example = "[/etc/docker/plumb-swarm]")
-        @Canonical.Added
         List<RemotePath> clusterFiles) {
 
   enum Protocol {

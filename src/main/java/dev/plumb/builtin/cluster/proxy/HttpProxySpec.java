@@ -4,7 +4,6 @@ import dev.plumb.effect.HostEffect;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
 import java.time.Duration;
 import java.util.Map;
@@ -34,9 +33,8 @@ record HttpProxySpec(
                 "Whether to remove other routes. They may belong to another program, such as"
                     + " JupyterHub.")
         boolean exclusive,
-    @Canonical.Added @Arg(doc = "Whether to warn of other routes that stay.") boolean warnOfOthers,
-    @Canonical.Added
-        @Arg(
+    @Arg(doc = "Whether to warn of other routes that stay.") boolean warnOfOthers,
+    @Arg(
             doc =
                 "The proxy's unit. A check leaves the routes unknown if an earlier task would start it or change its file.",
             example = "http-proxy")

@@ -4,7 +4,6 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -50,8 +49,7 @@ record ZookeeperSpec(
                 "Whether the members or the id of a server with data may change. Do it one server"
                     + " at a time.")
         boolean allowMembershipChange,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether the number of servers may be even. With two, each restart interrupts the service.")
         boolean allowEven,

@@ -6,7 +6,6 @@ import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.CommandBuilder;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -76,21 +75,18 @@ record ComposeSpec(
     @Arg(doc = "Whether to wait until the containers run and are healthy.", aliases = "wait")
         boolean awaitStart,
     @Arg(doc = "The most seconds to wait.", example = "60") Optional<Integer> waitTimeout,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether to confirm the questions of compose 2.32 and newer, such as to replace a volume and lose its data.")
         boolean assumeYes,
-    @Canonical.Added
-        @Arg(doc = "Accepted for Ansible compatibility; ignored: compose reports missing files.")
+    @Arg(doc = "Accepted for Ansible compatibility; ignored: compose reports missing files.")
         boolean checkFilesExisting,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "With build always: whether only a change of the containers is a change (default: true).",
             example = "false")
         Optional<Boolean> ignoreBuildEvents,
-    @Canonical.Added DockerClient client)
+    DockerClient client)
     implements DockerClient.Owner, FetchesNewest, StatesEffects {
 
   enum State {

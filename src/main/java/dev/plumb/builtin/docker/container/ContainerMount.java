@@ -2,7 +2,6 @@ package dev.plumb.builtin.docker.container;
 
 import dev.plumb.builtin.docker.ByteSize;
 import dev.plumb.module.Arg;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
 
@@ -14,12 +13,10 @@ record ContainerMount(
     @Arg(doc = "The type: bind, volume or tmpfs.", example = "bind", defaultValue = "volume")
         Type type,
     @Arg(doc = "Whether the mount is read-only.") boolean readOnly,
-    @Canonical.Added @Arg(doc = "For a bind: the propagation of mounts.", example = "rslave")
+    @Arg(doc = "For a bind: the propagation of mounts.", example = "rslave")
         Optional<String> propagation,
-    @Canonical.Added @Arg(doc = "For a tmpfs: its size.", example = "64M")
-        Optional<ByteSize> tmpfsSize,
-    @Canonical.Added @Arg(doc = "For a tmpfs: its mode, in octal.", example = "'1770'")
-        Optional<String> tmpfsMode) {
+    @Arg(doc = "For a tmpfs: its size.", example = "64M") Optional<ByteSize> tmpfsSize,
+    @Arg(doc = "For a tmpfs: its mode, in octal.", example = "'1770'") Optional<String> tmpfsMode) {
 
   enum Type {
     BIND,

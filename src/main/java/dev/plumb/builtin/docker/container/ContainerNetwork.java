@@ -1,7 +1,6 @@
 package dev.plumb.builtin.docker.container;
 
 import dev.plumb.module.Arg;
-import dev.plumb.value.Canonical;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +11,7 @@ record ContainerNetwork(
         Optional<String> ipv4Address,
     @Arg(doc = "Additional names of the container in the network.", example = "[notebook]")
         List<String> aliases,
-    @Canonical.Added @Arg(doc = "A fixed IPv6 address in the network.", example = "'2001:db8::100'")
+    @Arg(doc = "A fixed IPv6 address in the network.", example = "'2001:db8::100'")
         Optional<String> ipv6Address) {
 
   ContainerNetwork {

@@ -6,7 +6,6 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.HashSet;
@@ -95,11 +94,11 @@ record ContainerSpec(
         Optional<Pull> pull,
     @Arg(doc = "How long to wait for state: healthy.", example = "2m", defaultValue = "5m")
         Duration healthyWaitTimeout,
-    @Canonical.Added ContainerOptions options,
-    @Canonical.Added ContainerHandling handling,
-    @Canonical.Added Language language,
-    @Canonical.Added DockerClient.Unused unused,
-    @Canonical.Added DockerClient client)
+    ContainerOptions options,
+    ContainerHandling handling,
+    Language language,
+    DockerClient.Unused unused,
+    DockerClient client)
     implements DockerClient.Owner, StatesEffects {
 
   enum State {

@@ -2,15 +2,13 @@ package dev.plumb.builtin.docker.container;
 
 import dev.plumb.module.Arg;
 import dev.plumb.shell.ShellQuote;
-import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** A container's health check: the argument {@code healthcheck}. */
 record Healthcheck(
-    @Canonical.Widened
-        @Arg(
+    @Arg(
             doc =
                 "A shell command in the container that succeeds if it is healthy; or a list that begins with CMD, CMD-SHELL or NONE.",
             example = "'curl -f http://localhost:8888/api'")

@@ -19,7 +19,6 @@ import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
@@ -74,7 +73,7 @@ public final class DockerImageBuildModule
           Optional<String> shmSize,
       @Arg(doc = "The platforms to build for.", example = "[linux/arm64]") List<String> platform,
       @Arg(doc = "Labels of the image.", example = "{team: web}") Map<String, String> labels,
-      @Canonical.Added DockerClient client)
+      DockerClient client)
       implements DockerClient.Owner, FetchesNewest {
 
     Spec {

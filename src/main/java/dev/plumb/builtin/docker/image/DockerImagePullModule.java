@@ -16,7 +16,6 @@ import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +46,8 @@ public final class DockerImagePullModule
               doc = "The platform of the image. Default: the host's platform.",
               example = "linux/arm64/v8")
           Optional<String> platform,
-      @Canonical.Added DockerClient.Unused unused,
-      @Canonical.Added DockerClient client)
+      DockerClient.Unused unused,
+      DockerClient client)
       implements DockerClient.Owner, FetchesNewest {
 
     Spec {

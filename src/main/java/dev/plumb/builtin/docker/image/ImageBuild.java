@@ -4,7 +4,6 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
 import java.util.ArrayList;
@@ -50,14 +49,11 @@ record ImageBuild(
     @Arg(doc = "Labels of the image.", example = "{team: storage}") Map<String, String> labels,
     @Arg(doc = "Whether to build without docker's cache, when a build is needed.") boolean nocache,
     @Arg(doc = "Whether to pull newer base images first, when a build is needed.") boolean pull,
-    @Canonical.Added @Arg(doc = "The platform to build for.", example = "linux/arm64")
-        Optional<String> platform,
-    @Canonical.Added
-        @Arg(doc = "Additional lines of /etc/hosts during the build.", example = "{db: 192.0.2.2}")
+    @Arg(doc = "The platform to build for.", example = "linux/arm64") Optional<String> platform,
+    @Arg(doc = "Additional lines of /etc/hosts during the build.", example = "{db: 192.0.2.2}")
         Map<String, String> etcHosts,
-    @Canonical.Added @Arg(doc = "The size of /dev/shm during the build.", example = "128m")
-        Optional<String> shmSize,
-    @Canonical.Added Language language) {
+    @Arg(doc = "The size of /dev/shm during the build.", example = "128m") Optional<String> shmSize,
+    Language language) {
 
   /** Variables with a meaning for docker itself or for the dynamic linker. */
   private static final String RESERVED = "PATH|HOME|DOCKER_.*|BUILDKIT_.*|LD_.*";

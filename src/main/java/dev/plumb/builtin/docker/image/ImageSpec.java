@@ -10,7 +10,6 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -63,31 +62,27 @@ record ImageSpec(
         List<ImageName> repository,
     @Arg(doc = "For state: absent. Whether to remove it even if stopped containers use it.")
         boolean forceAbsent,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether a context on the host is built again when its files have changed. Other builds and imports always follow their sources.")
         boolean forceSource,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether to move an additional name that another image has (default: true; in Ansible content, false).",
             example = "false",
             ansibleDefault = "false")
         Optional<Boolean> forceTag,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "For source: pull. The platform of a missing image.",
             example = "{platform: linux/arm64}")
         Optional<Pull> pull,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "For source: pull. What to do if hosts of one architecture have different images of this name. With copy, each host gets the image that most of them have, also in place of a pull (default: ignore).",
             example = "warn")
         Optional<Difference> whenHostsDiffer,
-    @Canonical.Added DockerClient.Unused unused,
-    @Canonical.Added DockerClient client)
+    DockerClient.Unused unused,
+    DockerClient client)
     implements DockerClient.Owner, ManagedPart.Source, StatesEffects {
 
   /** The argument {@code pull}. */

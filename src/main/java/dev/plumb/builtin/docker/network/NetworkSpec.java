@@ -8,7 +8,6 @@ import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -68,53 +67,45 @@ record NetworkSpec(
                     + " Done only while no container uses it, unless force is set.",
             ansibleDefault = "true")
         boolean allowRecreate,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "local, global or swarm; only for a new network. An edit gets a warning.",
             example = "swarm")
         Optional<String> scope,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether it is the swarm's routing mesh; only for a new network. An edit gets a warning.")
         boolean ingress,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether it is only a configuration for others; only for a new network. An edit gets a warning.")
         boolean configOnly,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "The network with its configuration; only for a new network. An edit gets a warning.",
             example = "base")
         Optional<String> configFrom,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether it has IPv4; only for a new network, and since docker 28. An edit gets a warning.",
             example = "false")
         Optional<Boolean> enableIpv4,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "The names of all containers of a local network; others are disconnected. Default: not checked.",
             example = "[web, db]",
             aliases = "containers")
         List<String> connected,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "Whether containers that connected does not name stay connected.",
             aliases = "incremental")
         boolean appends,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether to disconnect the containers of a local network that must be removed or recreated. A recreated one gets them back.",
             ansibleDefault = "true")
         boolean force,
-    @Canonical.Added DockerClient.Unused unused,
-    @Canonical.Added DockerClient client)
+    DockerClient.Unused unused,
+    DockerClient client)
     implements DockerClient.Owner, ManagedPart.Source, StatesEffects {
 
   NetworkSpec {

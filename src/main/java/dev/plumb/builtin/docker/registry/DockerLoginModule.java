@@ -28,7 +28,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
@@ -67,9 +66,9 @@ public final class DockerLoginModule
           Optional<RemotePath> configPath,
       @Arg(doc = "Whether docker is logged in.", example = "absent", defaultValue = "present")
           Presence state,
-      @Canonical.Added DockerClient.Unused unused,
-      @Canonical.Added DockerClient client,
-      @Canonical.Added Language language)
+      DockerClient.Unused unused,
+      DockerClient client,
+      Language language)
       implements DockerClient.Owner, StatesEffects {
 
     Spec {

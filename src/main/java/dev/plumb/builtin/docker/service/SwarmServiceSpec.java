@@ -150,12 +150,11 @@ record SwarmServiceSpec(
                 "Accepted for Ansible compatibility if false: the name of the image is stored as it is.",
             example = "false")
         Optional<Boolean> resolveImage,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether the service gets the id that the image has on the manager. No node then asks a registry, and a rebuilt image replaces the tasks. Each node must have the image.")
         boolean localImage,
-    @Canonical.Added @Canonical.Omitted Language language,
+    @Canonical.Omitted Language language,
     EngineApi api,
     DockerClient client)
     implements DockerClient.Owner, ManagedPart.Source, StatesEffects {

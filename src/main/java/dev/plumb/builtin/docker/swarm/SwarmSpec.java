@@ -8,7 +8,6 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Secret;
 import java.util.List;
@@ -72,8 +71,7 @@ record SwarmSpec(
                     + " task.",
             example = "[node0, node1, node2]")
         List<HostName> members,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Members outside the task that have lost their data. Their old nodes do not count for the quorum.",
             example = "[node2]")

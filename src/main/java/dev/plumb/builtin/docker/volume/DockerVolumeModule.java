@@ -23,7 +23,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +55,9 @@ public final class DockerVolumeModule
               defaultValue = "never")
           Recreation recreate,
       @Arg(doc = "Whether it exists.", example = "absent", defaultValue = "present") Presence state,
-      @Canonical.Added Language language,
-      @Canonical.Added DockerClient.Unused unused,
-      @Canonical.Added DockerClient client)
+      Language language,
+      DockerClient.Unused unused,
+      DockerClient client)
       implements DockerClient.Owner, StatesEffects {
 
     Spec {

@@ -77,38 +77,31 @@ record GetUrlSpec(
             doc =
                 "Whether the first request contains the login. Outside Ansible content it always does.")
         boolean forceBasicAuth,
-    @Canonical.Added
-        @Arg(
-            doc = "A file on the host with the client certificate.",
-            example = "/etc/ssl/client.pem")
+    @Arg(doc = "A file on the host with the client certificate.", example = "/etc/ssl/client.pem")
         Optional<RemotePath> clientCert,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "A file on the host with the key of the client certificate.",
             example = "/etc/ssl/private/client.key")
         Optional<RemotePath> clientKey,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Accepted for Ansible compatibility; ignored: the download is staged next to dest.",
             example = "/var/tmp")
         Optional<String> tmpDest,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether missing directories above dest are made. They belong to the task's user, and have the mode 0755.")
         boolean parents,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Without a checksum: whether each run asks the server for a file that is newer than the host's, and downloads it (default: only in Ansible content).",
             example = "true")
         Optional<Boolean> ifNewer,
-    @Canonical.Added HttpOptions http,
-    @Canonical.Added @Canonical.Omitted FirstSource firstSource,
+    HttpOptions http,
+    @Canonical.Omitted FirstSource firstSource,
     WriteOptions write,
     FileLabels labels,
-    @Canonical.Added Language language)
+    Language language)
     implements LabelledModule.Labelled, FetchesNewest {
 
   GetUrlSpec {

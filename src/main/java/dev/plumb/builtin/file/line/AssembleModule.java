@@ -31,7 +31,6 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
@@ -68,8 +67,7 @@ public final class AssembleModule
       @Arg(doc = "An expression; only files whose names it finds are used.", example = "'\\.conf$'")
           Optional<LinePattern> regexp,
       @Arg(doc = "Whether to omit files whose names begin with a dot.") boolean ignoreHidden,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc = "Whether fragments that are encrypted by a vault are decrypted. Default: true.",
               example = "false")
           Optional<Boolean> decrypt,

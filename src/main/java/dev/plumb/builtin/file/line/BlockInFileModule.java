@@ -24,7 +24,6 @@ import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.Words;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -80,14 +79,11 @@ public final class BlockInFileModule
               example = "BOF")
           Optional<LinePattern> insertbefore,
       @Arg(doc = "Whether to create a missing file and its directory.") boolean create,
-      @Canonical.Added
-          @Arg(doc = "Whether an empty line precedes the block, unless it begins the file.")
+      @Arg(doc = "Whether an empty line precedes the block, unless it begins the file.")
           boolean prependNewline,
-      @Canonical.Added
-          @Arg(doc = "Whether an empty line follows the block, unless it ends the file.")
+      @Arg(doc = "Whether an empty line follows the block, unless it ends the file.")
           boolean appendNewline,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "The encoding of the file. Default: utf-8, or UTF-16 after its byte order mark.",
               example = "iso-8859-1")

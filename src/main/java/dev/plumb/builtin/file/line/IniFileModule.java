@@ -18,7 +18,6 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.List;
 import java.util.Optional;
@@ -70,19 +69,17 @@ public final class IniFileModule
           boolean modifyInactiveOption,
       @Arg(doc = "Whether to create a missing file and its directory.", defaultValue = "true")
           boolean create,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "Selects among sections of the same name the first with these options. A new section gets them.",
               example = "[{option: PublicKey, value: abc}]")
           List<SectionValue> sectionHasValues,
-      @Canonical.Added
-          @Arg(doc = "Accepted for Ansible compatibility; a symbolic link is always followed.")
+      @Arg(doc = "Accepted for Ansible compatibility; a symbolic link is always followed.")
           boolean follow,
       Permissions access,
       WriteOptions write,
       FileLabels labels,
-      @Canonical.Added Language language)
+      Language language)
       implements LabelledModule.Labelled, ManagedPart.Source {
 
     Spec {

@@ -69,8 +69,7 @@ record LineInFileSpec(
                 "Whether the first line found counts, and not the last. A line that is there does not move; an edit gets a warning.")
         boolean firstmatch,
     @Arg(doc = "Whether to create a missing file and its directory.") boolean create,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The encoding of the file. Default: utf-8, or UTF-16 after its byte order mark.",
             example = "iso-8859-1")
         Optional<TextEncoding> encoding,
@@ -78,7 +77,7 @@ record LineInFileSpec(
     WriteOptions write,
     ValidationCommand.Option validation,
     FileLabels labels,
-    @Canonical.Added @Canonical.Omitted Language language)
+    @Canonical.Omitted Language language)
     implements LabelledModule.Labelled, ManagedPart.Source {
 
   LineInFileSpec {

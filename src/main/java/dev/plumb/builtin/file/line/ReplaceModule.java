@@ -58,8 +58,7 @@ public final class ReplaceModule
                       + " one that follows \"after\".",
               example = "'^\\['")
           Optional<LinePattern> before,
-      @Canonical.Added
-          @Arg(
+      @Arg(
               doc =
                   "The encoding of the file. Default: utf-8, or UTF-16 after its byte order mark. If regexp does not find the former replacement, that stays, and an edit gets a warning.",
               example = "iso-8859-1")
@@ -68,7 +67,7 @@ public final class ReplaceModule
       WriteOptions write,
       ValidationCommand.Option validation,
       FileLabels labels,
-      @Canonical.Added @Canonical.Omitted Language language)
+      @Canonical.Omitted Language language)
       implements LabelledModule.Labelled {}
 
   @Override

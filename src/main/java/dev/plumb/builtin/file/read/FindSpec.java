@@ -5,7 +5,6 @@ import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
 import dev.plumb.value.BoundedRegex;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.PythonPattern;
@@ -69,31 +68,24 @@ record FindSpec(
         boolean readWholeFile,
     @Arg(doc = "Whether to report the digest of each file, as its \"checksum\".")
         boolean getChecksum,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The kind of digest. Default: sha1.",
             example = "sha256",
             aliases = {"checksum", "checksum_algo"})
         Optional<DigestAlgorithm> checksumAlgorithm,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc = "The encoding of the files that contains searches. The host needs iconv.",
             example = "utf-16")
         Optional<TextEncoding> encoding,
-    @Canonical.Added
-        @Arg(
-            doc = "The mode of the entries, in octal digits or in words of chmod.",
-            example = "'0644'")
+    @Arg(doc = "The mode of the entries, in octal digits or in words of chmod.", example = "'0644'")
         Optional<ModeChange> mode,
-    @Canonical.Added
-        @Arg(
+    @Arg(
             doc =
                 "Whether the mode must be equal; otherwise one common bit is enough. Default: true.",
             example = "false")
         Optional<Boolean> exactMode,
-    @Canonical.Added @Arg(doc = "The maximum number of entries to list.", example = "1")
-        Optional<Integer> limit,
-    @Canonical.Added Language language) {
+    @Arg(doc = "The maximum number of entries to list.", example = "1") Optional<Integer> limit,
+    Language language) {
 
   /** The kind of entries to list. */
   enum FileType {

@@ -10,7 +10,6 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.Base64;
@@ -23,8 +22,7 @@ public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile>
 
   record Spec(
       @Arg(doc = "The file to read.", example = "/etc/hosts", aliases = "path") RemotePath src,
-      @Canonical.Added
-          @Arg(doc = "Whether to encode the content in Base64 (default: true).", example = "false")
+      @Arg(doc = "Whether to encode the content in Base64 (default: true).", example = "false")
           Optional<Boolean> armor) {}
 
   @Override

@@ -24,7 +24,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -91,7 +90,7 @@ public final class PipModule
           Optional<FileMode> umask,
       @Arg(doc = "The working directory.", example = "/srv/app", from = Arg.Source.HOST_PATH)
           Optional<String> chdir,
-      @Canonical.Added @Arg(doc = "Whether pip can change a Python that the distribution manages.")
+      @Arg(doc = "Whether pip can change a Python that the distribution manages.")
           boolean breakSystemPackages)
       implements FetchesNewest, StatesEffects {
 
