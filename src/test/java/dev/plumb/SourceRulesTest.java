@@ -90,8 +90,7 @@ class SourceRulesTest {
         Map.of(
             "Its (log|journal) (ends|has)", "LogHeading.java",
             "\"(plumb )?does not support ", "Unsupported.java",
-            "\"(Unknown (module|argument|keyword)|Invalid arguments?)\"[,;)]", "Unsupported.java",
-            "\"the view lacks ", "ReasonWording.java");
+            "\"(Unknown (module|argument|keyword)|Invalid arguments?)\"[,;)]", "Unsupported.java");
 
     for (var owner : owners.entrySet()) {
       assertThat(filesWith(Pattern.compile(owner.getKey())))

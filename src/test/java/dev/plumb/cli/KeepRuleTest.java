@@ -3,7 +3,6 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.engine.leftover.KeepRule;
-import dev.plumb.report.terminal.PlainWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +46,7 @@ class KeepRuleTest extends TeamFixture {
     String reason =
         rule == KeepRule.NEEDED
             ? "needs the file ~b"
-            : PlainWords.whyKept(rule.because("\0", "\0").text());
+            : rule.because("\0", "\0").text();
     assertThat(
             plumb(rule == KeepRule.HOST_NOT_APPLIED ? 6 : 0, "prune site.yml -y -v" + options)
                 .lines())
@@ -218,6 +217,6 @@ class KeepRuleTest extends TeamFixture {
   private static String row(KeepRule rule) {
     return "| %s | %s | %s |"
         .formatted(
-            PlainWords.whyKept(rule.because("...", "...").text()), rule.sentence(), rule.wayOut());
+            rule.because("...", "...").text(), rule.sentence(), rule.wayOut());
   }
 }

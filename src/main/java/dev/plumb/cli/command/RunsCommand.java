@@ -149,7 +149,7 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     if (ids.size() > runs.size() + refused) {
       out.println("and " + (ids.size() - runs.size() - refused) + " earlier runs: --all");
     }
-    List<String> repeated = Repetitions.find(runs, environment.terminals().out());
+    List<String> repeated = Repetitions.find(runs);
     if (!repeated.isEmpty()) {
       out.println();
       repeated.forEach(out::println);

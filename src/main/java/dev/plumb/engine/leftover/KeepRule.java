@@ -1,6 +1,5 @@
 package dev.plumb.engine.leftover;
 
-import dev.plumb.engine.event.ReasonWording;
 import java.util.EnumSet;
 
 /** The reasons for which a prune keeps a thing. The manual's table is generated from them. */
@@ -8,7 +7,7 @@ public enum KeepRule {
   ONLY_BY_NAME(
       Strength.DOUBT,
       true,
-      ReasonWording.ONLY_BY_NAME.format(),
+      "a prune removes it only on request",
       "It is an account, a group, a group membership, a package, a rule of ufw, or an undeclared configuration file of sshd. A prune never removes these unless you name them.",
       "Name it with `--also`. An undo can bring back a membership, a rule or a file, but no account, group or package."),
   TASK_NOT_RUN(
@@ -56,13 +55,13 @@ public enum KeepRule {
   OTHER_HOLDER(
       Strength.DOUBT,
       false,
-      ReasonWording.HELD.format(),
+      "it was declared by %s",
       "Another playbook of the project declared it when that playbook was last applied. For a resource that grants access, the same holds for another inventory.",
       "Apply that playbook or inventory, so that the host learns whether it still declares the resource."),
   FORMER_HOLDER(
       Strength.DOUBT,
       true,
-      ReasonWording.HELD.format(),
+      "it was declared by %s",
       "It was applied before you renamed the playbook, host, inventory or project.",
       "[Move it to the new name](#renames), or name it with `--also`."),
   OLDER_PLUMB(
@@ -116,7 +115,7 @@ public enum KeepRule {
   TOGETHER(
       Strength.FIRM,
       false,
-      ReasonWording.ONLY_TOGETHER.format(),
+      "it can be removed only together with %s",
       "Another leftover stays and needs it. A unit needs its file and its program, an instance its unit template, a timer its service, a link its target, and a line its file.",
       "Look up why the other leftover stays, and resolve that."),
   UNIT_FILE_STAYS(

@@ -1,6 +1,5 @@
 package dev.plumb.engine.validation;
 
-import dev.plumb.engine.event.ReasonWording;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.engine.validation.ViewEntry.Edit;
 import dev.plumb.engine.validation.ViewEntry.Gap;
@@ -193,12 +192,12 @@ final class Judgement {
       return Optional.of(output.isEmpty() ? "the program is not installed" : output);
     }
     if (rejects && (ISOLATION.matcher(output).find() || asksLiveState(validator))) {
-      return Optional.of(ReasonWording.ISOLATED.of());
+      return Optional.of("it may need a daemon, an address or more space than a check gives it");
     }
     return view.omitted().stream()
         .filter(point -> reads(validator, point) || (rejects && names(output, point)))
         .findFirst()
-        .map(ReasonWording.LACKS_FILE_SYSTEM::of);
+        .map(point -> "a check cannot show it the files in " + point);
   }
 
   /** Returns whether a gap can turn either verdict into the other. */

@@ -1,6 +1,5 @@
 package dev.plumb.engine.validation;
 
-import dev.plumb.engine.event.ReasonWording;
 import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.validation.ViewEntry.Source;
@@ -71,7 +70,7 @@ final class RestartedFiles {
               verdicts.putIfAbsent(
                   file.path(),
                   ValidatorVerdict.notValidated(
-                      file.source(), file.path(), ReasonWording.NO_VALIDATOR.of(service)));
+                      file.source(), file.path(), "no validator reads it, and %s restarts or reloads with it. If a program can test the file, name it in the task's argument \"validate\".".formatted(service)));
             }
           });
     }

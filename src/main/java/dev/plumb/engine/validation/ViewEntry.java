@@ -1,6 +1,5 @@
 package dev.plumb.engine.validation;
 
-import dev.plumb.engine.event.ReasonWording;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -60,8 +59,8 @@ public sealed interface ViewEntry {
 
     String describe() {
       return source.hidden() || name.isEmpty()
-          ? ReasonWording.LACKS_TASK.of(source.name())
-          : ReasonWording.LACKS_THING.of(source.name(), name);
+          ? "the task \"%s\" has to run first".formatted(source.name())
+          : "it needs %s, which the task \"%s\" has yet to install or change".formatted(name, source.name());
     }
   }
 

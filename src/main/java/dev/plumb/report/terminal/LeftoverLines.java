@@ -21,11 +21,11 @@ final class LeftoverLines {
     List<Leftover> settled = all.stream().filter(LeftoverLines::isSettled).toList();
     long count = Leftover.count(settled);
     if (verbose || count < 2) {
-      return byText(all, PlainWords::of);
+      return byText(all, Leftover::describe);
     }
     List<Line> lines =
         new ArrayList<>(
-            byText(all.stream().filter(each -> !isSettled(each)).toList(), PlainWords::of));
+            byText(all.stream().filter(each -> !isSettled(each)).toList(), Leftover::describe));
     lines.add(
         new Line(
             settled.stream().map(Leftover::host).distinct().toList(),

@@ -153,7 +153,7 @@ public final class TerminalReport implements EventSink {
             flush();
             printUnknowns();
           }
-          printWarning(PlainWords.of(warned.warning()));
+          printWarning(warned.warning());
         }
       }
       case Event.RunEnded ended -> endRun(ended);

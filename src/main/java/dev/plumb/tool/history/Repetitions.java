@@ -20,9 +20,8 @@ public final class Repetitions {
    * Returns a line for each such task.
    *
    * @param runs the latest first
-   * @param isForPeople false keeps the word that released scripts look for
    */
-  public static List<String> find(List<RecordedRun> runs, boolean isForPeople) {
+  public static List<String> find(List<RecordedRun> runs) {
     List<RecordedRun> applies = runs.stream().filter(run -> !run.isCheck()).toList();
     List<RecordedRun> applied =
         applies.stream()
@@ -44,7 +43,7 @@ public final class Repetitions {
       } else if (changed
           .subList(changed.indexOf(true), changed.lastIndexOf(true))
           .contains(false)) {
-        lines.add(task + (isForPeople ? ": changed again after it was in sync" : ": flaps"));
+        lines.add(task + ": changed again after it was in sync");
       }
     }
     return lines;
