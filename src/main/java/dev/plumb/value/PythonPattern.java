@@ -20,7 +20,6 @@ public final class PythonPattern {
   private static final Pattern FLAGS = Pattern.compile("\\(\\?([aiLmsux]+)\\)");
   private static final Pattern MULTILINE = Pattern.compile("\\(\\?[aiLsux]*m[aiLmsux]*\\)");
   private static final Pattern GROUP = Pattern.compile("\\(\\?P([<=])(\\w+)([>)])");
-  private static final Pattern NAMED_CLASS = Pattern.compile("\\\\[pP]\\{[\\w=]+\\}");
   private static final Pattern COMMENT = Pattern.compile("\\(\\?#[^)]*\\)");
 
   private static final Pattern BACKREFERENCE =
@@ -192,13 +191,6 @@ public final class PythonPattern {
   }
 
   private void escape() {
-    // Java's classes such as \p{Upper} have no other meaning: Python rejects them.
-    Matcher named = NAMED_CLASS.matcher(text).region(at, text.length());
-    if (named.lookingAt()) {
-      java.append(named.group());
-      at = named.end();
-      return;
-    }
     java.append(
         text.startsWith("\\Z", at) ? "\\z" : text.substring(at, Math.min(at + 2, text.length())));
     at += 2;

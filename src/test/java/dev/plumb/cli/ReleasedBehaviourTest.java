@@ -180,7 +180,7 @@ class ReleasedBehaviourTest {
   }
 
   @Test
-  void warnsOfWhatTheFirstReleaseDidDifferently() {
+  void explainsAnEscapedCommandAndAProxyButNoByteOrderMark() {
     project.write("marked.ftl", "\uFEFFa\n");
 
     applies(
@@ -195,10 +195,8 @@ class ReleasedBehaviourTest {
 
     assertThat(project.file("marked")).hasContent("a");
     assertThat(project.output())
-        .contains(
-            "Warning: Byte order mark removed",
-            "Warning: Command for a CI runner escaped",
-            "HTTP_PROXY is set");
+        .contains(            "Warning: Command for a CI runner escaped",
+            "HTTP_PROXY is set").doesNotContain("order mark");
   }
 
   @Test
@@ -211,26 +209,25 @@ class ReleasedBehaviourTest {
   }
 
   @Test
-  void readsSkippedAsABooleanAndAsAKey() {
+  void hasTheKeySkippedOnlyForASkippedTask() {
     String tasks =
         """
         - {ping: {}, register: ran}
         - {ping: {}, register: left, when: false}
-        - assert:
-            that: ["!ran.skipped", "!(ran.skipped??)", "left.skipped", "ran.skipped == false"]
-        - debug: {msg: "is ${ran.skipped?c}"}
+        - assert: {that: ["!(ran.skipped!false)", "!(ran.skipped??)", "left.skipped"]}
         """;
 
     assertThat(project.run("check", tasks)).as(project::output).isZero();
-    assertThat(project.output()).contains("is false");
+    assertThat(project.run("check", tasks + "- {ping: {}, when: ran.skipped}")).isNotZero();
+    assertThat(project.output()).contains("ran.skipped!");
   }
 
   @Test
-  void acceptsTheNamedClassesOfJavaInPatterns() {
-    String task = "- debug:\n    msg: |-\n      ${regex_findall('aBcD', r'\\p{Upper}')?join('+')}";
+  void rejectsTheNamedClassesOfJavaAsPythonDoes() {
+    String task = "- replace: {path: /nonexistent/a, regexp: '\\p{Upper}', replace: x}";
 
-    assertThat(project.run("check", task)).as(project::output).isZero();
-    assertThat(project.output()).contains("B+D");
+    assertThat(project.run("apply", task)).as(project::output).isEqualTo(5);
+    assertThat(project.output()).contains("regular expression", "Nothing was sent");
   }
 
   @Test

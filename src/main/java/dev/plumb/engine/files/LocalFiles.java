@@ -335,15 +335,6 @@ public final class LocalFiles {
             Bytes stored = Bytes.of(InputFile.bytes(found));
             observer.accept(found.toString(), stored.sha256());
             Bytes content = decrypted(found, place).map(Content.Inline::bytes).orElse(stored);
-            if (content.text().startsWith("\uFEFF")) {
-              warnings.add(
-                  Diagnostic.warning(
-                      "Byte order mark removed",
-                      place,
-                      "The template "
-                          + found
-                          + " begins with a byte order mark, which the host does not get. Save it without one. If the host needs one, begin the template with an expression for the character U+FEFF."));
-            }
             String text = TextDecoder.decode(content.toArray());
             ConflictMarkers.in(found.toString(), text).ifPresent(warnings::add);
             return new SourceText(found.toString(), text);

@@ -88,10 +88,7 @@ final class Models {
       if (value.open()) {
         throw new UnknownValueException("\"" + path + "." + key + "\" depends on an earlier task");
       }
-      boolean isResult = value.map().containsKey("changed");
-      return isResult && key.equals("skipped") && rendering.assumesNotSkipped()
-          ? rendering.model(Value.bool(false), path + "." + key)
-          : null;
+      return null;
     }
 
     @Override

@@ -77,11 +77,6 @@ final class Rendering implements TemplateHashModel {
   /** The name that was evaluated last, if it has no variable. */
   private Optional<String> undefined = Optional.empty();
 
-  /** Whether the last template failed because it reads {@code skipped} without a default. */
-  private boolean missedSkipped;
-
-  private boolean assumesNotSkipped;
-
   private @Nullable OperandChecks checks;
 
   private final Map<String, TemplateSource> included = new HashMap<>();
@@ -152,10 +147,6 @@ final class Rendering implements TemplateHashModel {
 
   Optional<String> undefined() {
     return undefined;
-  }
-
-  boolean assumesNotSkipped() {
-    return assumesNotSkipped;
   }
 
   Scope scope() {
@@ -446,43 +437,18 @@ final class Rendering implements TemplateHashModel {
   }
 
   private String plain(TemplateSource written, TemplateCompiler.Compiled compiled) {
-    return orNotSkipped(
-        () -> {
-          BoundedWriter out = new BoundedWriter(written.text().length() * 2);
-          process(written, compiled, out);
-          String text = out.toString();
-          meter.addText(text);
-          return text;
-        });
-  }
-
-  /**
-   * Only the result of a skipped task has the key {@code skipped}, so playbooks test whether it
-   * exists. Others read it as a boolean: they are rendered again, with false for it.
-   */
-  private <T> T orNotSkipped(Supplier<T> work) {
-    missedSkipped = false;
-    try {
-      return work.get();
-    } catch (BadInputException e) {
-      if (!missedSkipped || assumesNotSkipped) {
-        throw e;
-      }
-      assumesNotSkipped = true;
-      try {
-        return work.get();
-      } finally {
-        assumesNotSkipped = false;
-        missedSkipped = false;
-      }
-    }
+    BoundedWriter out = new BoundedWriter(written.text().length() * 2);
+    process(written, compiled, out);
+    String text = out.toString();
+    meter.addText(text);
+    return text;
   }
 
   private <T> T typed(
       TemplateSource written,
       TemplateCompiler.Compiled compiled,
       Function<TemplateModel, T> result) {
-    Environment environment = orNotSkipped(() -> process(written, compiled, Writer.nullWriter()));
+    Environment environment = process(written, compiled, Writer.nullWriter());
     try {
       return result.apply(environment.getMainNamespace().get(TemplateCompiler.RESULT));
     } catch (TemplateException e) {
@@ -515,9 +481,6 @@ final class Rendering implements TemplateHashModel {
       throw new UncheckedIOException("Memory cannot fail. This is a bug in plumb.", e);
     } catch (TemplateException e) {
       rethrowUnknown(e);
-      missedSkipped =
-          e instanceof InvalidReferenceException
-              && String.valueOf(e.getBlamedExpressionString()).contains("skipped");
       throw cause(new BadInputException(RenderErrors.explain(e, written, compiled.shift(), this)));
     } catch (BadInputException e) {
       throw withPlace(written, cause(withFilterAdvice(written, e)));
