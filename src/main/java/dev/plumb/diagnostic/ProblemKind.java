@@ -2,19 +2,18 @@ package dev.plumb.diagnostic;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The problems that decisions depend on. {@link Diagnostic} is published and cannot get a component
- * for its kind, so this class both words and recognizes them. It is not part of the API of modules.
+ * The problems that decisions depend on. Stored runs and a fleet's workers deliver only the words
+ * of a {@link Diagnostic}, so this class both words and recognizes them. It is not part of the API
+ * of modules.
  */
 public enum ProblemKind {
   UNDEFINED_VARIABLE("Undefined variable"),
   FILE_NOT_FOUND("File not found"),
   DIRECTORY_NOT_FOUND("Directory not found"),
   IGNORED_VARIABLES("Variables of Ansible not read"),
-
   HOME_NOT_FOUND("Home directory not found"),
   /** A template cannot read a file, or the output of a command, on the control machine. */
   LOOKUP_FAILED("Lookup failed"),
@@ -24,7 +23,36 @@ public enum ProblemKind {
   TOO_MANY_INCLUDES("Too many includes"),
   PLAY_WITHOUT_HOSTS("Play without hosts"),
   UNSAFE_SETTINGS("Unsafe settings ignored"),
-
+  /** A failure that only a fleet's worker has. It is neither ignored nor rescued. */
+  NO_CONTROL_MACHINE("Control machine not available"),
+  /** A name in a host pattern that the inventory lacks. */
+  NO_HOST_MATCHES("No host matches"),
+  /** A warning that repeats what the user has chosen, and takes one line. */
+  UNCHECKED_HOST_KEYS("Host keys are not checked"),
+  /** A safe apply that would revert the work of a newer commit. */
+  CHECKOUT_BEHIND("Checkout is behind"),
+  /** Plugins of Ansible that plumb never runs. */
+  PLUGINS_NOT_RUN("Plugins of Ansible not run"),
+  /** A default of FreeMarker that takes a comparison or a logical operator. */
+  DEFAULT_IN_CONDITION("Default takes the rest of the condition"),
+  /** The same for an arithmetic operator. */
+  DEFAULT_IN_CALCULATION("Default takes the rest of the calculation"),
+  /** A directive that ends at the operator of a comparison. */
+  COMPARISON_IN_TAG("Comparison ends the directive"),
+  /** The indentation of a template's first directive. */
+  STRAY_INDENTATION("Indentation of a directive stays"),
+  /** A value that its file's format reads in another way than it looks. */
+  MISREAD_VALUE("Value is not read as it is written"),
+  /** An operator that has another meaning than its author expects. */
+  MIXED_OPERANDS("Operator has another meaning"),
+  /** A shell's variable that a template replaces. */
+  SHELL_VARIABLE("Variable of the shell is replaced"),
+  /** Code in another syntax than that of its template. */
+  UNRENDERED_CODE("Code is written as text"),
+  /** A reference to a group that reaches a result as it is. */
+  LITERAL_REFERENCE("Reference is written as text"),
+  /** A task that Ansible's module runs in place of the built-in one. */
+  RUN_BY_ORIGINAL("Task needs Ansible's module"),
   JINJA_EXPRESSION("Jinja2 expression");
 
   /** Begins the last part of a detail, which translates syntax of Jinja2. */
@@ -42,53 +70,8 @@ public enum ProblemKind {
   /** Ends the detail about braces that YAML has read as a mapping. */
   public static final String JINJA_BRACES = " instead of Ansible's \"{{ name }}\".";
 
-  /** The summary of a failure that only a fleet's worker has. It is neither ignored nor rescued. */
-  public static final String NO_CONTROL_MACHINE = "Control machine not available";
-
-  /** The summary for a name in a host pattern that the inventory lacks. */
-  public static final String NO_HOST_MATCHES = "No host matches";
-
-  /** The summary of a warning that repeats what the user has chosen, and takes one line. */
-  public static final String UNCHECKED_HOST_KEYS = "Host keys are not checked";
-
-  /** The summary of a safe apply that would revert the work of a newer commit. */
-  public static final String CHECKOUT_BEHIND = "Checkout is behind";
-
-  /** The summary for plugins of Ansible that plumb never runs. */
-  public static final String PLUGINS_NOT_RUN = "Plugins of Ansible not run";
-
-  /** The summary for a default of FreeMarker that takes a comparison or a logical operator. */
-  public static final String DEFAULT_IN_CONDITION = "Default takes the rest of the condition";
-
-  /** The same for an arithmetic operator. */
-  public static final String DEFAULT_IN_CALCULATION = "Default takes the rest of the calculation";
-
-  /** The summary for a directive that ends at the operator of a comparison. */
-  public static final String COMPARISON_IN_TAG = "Comparison ends the directive";
-
-  /** The summary for the indentation of a template's first directive. */
-  public static final String STRAY_INDENTATION = "Indentation of a directive stays";
-
-  /** The summary for a value that its file's format reads in another way than it looks. */
-  public static final String MISREAD_VALUE = "Value is not read as it is written";
-
-  /** The summary for an operator that has another meaning than its author expects. */
-  public static final String MIXED_OPERANDS = "Operator has another meaning";
-
-  /** The summary for a shell's variable that a template replaces. */
-  public static final String SHELL_VARIABLE = "Variable of the shell is replaced";
-
-  /** The summary for code in another syntax than that of its template. */
-  public static final String UNRENDERED_CODE = "Code is written as text";
-
-  /** The summary for a reference to a group that reaches a result as it is. */
-  public static final String LITERAL_REFERENCE = "Reference is written as text";
-
   /** The name of the source of variables on the command line. */
   public static final String EXTRA_VARS = "the option --extra-vars";
-
-  /** The summary for a task that Ansible's module runs in place of the built-in one. */
-  public static final String RUN_BY_ORIGINAL = "Task needs Ansible's module";
 
   private static final String DURING_RUN = "\nThis has ended the run after its start.";
 
@@ -107,12 +90,6 @@ public enum ProblemKind {
     return summary.equals(problem.summary());
   }
 
-  /** Returns the kind of a problem in another list of kinds, each of which has its own summary. */
-  public static <K> Optional<K> among(
-      List<K> kinds, Function<K, String> summary, Diagnostic problem) {
-    return kinds.stream().filter(kind -> summary.apply(kind).equals(problem.summary())).findFirst();
-  }
-
   /** Returns whether the cause may be a file that an earlier task creates. */
   public static boolean mayLackFile(Diagnostic problem) {
     return Stream.of(FILE_NOT_FOUND, DIRECTORY_NOT_FOUND, HOME_NOT_FOUND, LOOKUP_FAILED)
@@ -120,11 +97,7 @@ public enum ProblemKind {
   }
 
   public static boolean isUnmatchedPattern(Diagnostic problem) {
-    return PLAY_WITHOUT_HOSTS.matches(problem) || problem.summary().equals(NO_HOST_MATCHES);
-  }
-
-  public static boolean lacksControlMachine(Diagnostic problem) {
-    return problem.summary().equals(NO_CONTROL_MACHINE);
+    return PLAY_WITHOUT_HOSTS.matches(problem) || NO_HOST_MATCHES.matches(problem);
   }
 
   /** Returns whether the cause is Jinja2 in a place for FreeMarker. */
@@ -171,14 +144,6 @@ public enum ProblemKind {
    */
   public static boolean isLimitOfModule(Diagnostic problem) {
     return Unsupported.isLimitOfModule(problem);
-  }
-
-  public static boolean isAboutPluginsNotRun(Diagnostic problem) {
-    return problem.summary().equals(PLUGINS_NOT_RUN);
-  }
-
-  public static boolean isRunByOriginal(Diagnostic problem) {
-    return problem.summary().equals(RUN_BY_ORIGINAL);
   }
 
   /** Marks a problem that ends a run for all hosts after tasks may have run. */

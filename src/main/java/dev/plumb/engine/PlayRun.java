@@ -413,10 +413,11 @@ public final class PlayRun {
         hosts.forEach(HostRun::endPlay);
         playEnded |= action == PlayAction.END_PLAY;
       }
-      case END_HOST -> {
-        Optional<Role> role =
-            instance.task().location().role().filter(_ -> instance.task().has(TaskFlag.ENDS_ROLE));
-        on.forEach(host -> role.ifPresentOrElse(host::endRole, host::endPlay));
+      case END_HOST -> on.forEach(HostRun::endPlay);
+      case END_ROLE -> {
+        // The action can be a template, which nothing has checked when the playbook was read.
+        Role role = instance.task().location().role().orElseThrow(() -> new BadInputException("No role to end", instance.task().location().place(), "\"end_role\" is only valid among the tasks of a role."));
+        on.forEach(host -> host.endRole(role));
       }
       case CLEAR_HOST_ERRORS -> {
         hosts.forEach(HostRun::clearErrors);

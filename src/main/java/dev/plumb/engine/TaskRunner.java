@@ -248,7 +248,8 @@ public final class TaskRunner {
                         : Stream.empty())
             .findFirst();
     if (!isCertain && call.endsPlay()) {
-      (action.orElseThrow() == PlayAction.END_HOST ? List.of(host) : hosts)
+      boolean endsAll = Set.of(PlayAction.END_PLAY, PlayAction.END_BATCH).contains(action.orElseThrow());
+      (endsAll ? hosts : List.of(host))
           .forEach(each -> each.unknowns().mayEndPlay());
     }
     return isCertain ? action : Optional.empty();

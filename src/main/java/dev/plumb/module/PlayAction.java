@@ -6,6 +6,7 @@ public enum PlayAction {
   END_PLAY,
   END_BATCH,
   END_HOST,
+  END_ROLE,
   CLEAR_HOST_ERRORS,
   CLEAR_FACTS,
   REFRESH_INVENTORY,

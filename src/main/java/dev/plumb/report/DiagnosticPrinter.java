@@ -135,7 +135,7 @@ public final class DiagnosticPrinter {
     out.append(mark.apply(diagnostic.isError() ? "Error:" : "Warning:"))
         .append(' ')
         .append(style.bold(diagnostic.summary()));
-    if (diagnostic.summary().equals(ProblemKind.UNCHECKED_HOST_KEYS)) {
+    if (ProblemKind.UNCHECKED_HOST_KEYS.matches(diagnostic)) {
       out.append(". ").append(diagnostic.detail()).append('\n');
       return;
     }

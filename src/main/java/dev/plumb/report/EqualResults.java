@@ -69,12 +69,7 @@ public final class EqualResults {
     return groups;
   }
 
-  /** Returns the groups in the order of their first result. */
-  static List<Group> group(Stream<TaskResult> results) {
-    return group(results, _ -> "");
-  }
-
-  /** As {@link #group(Stream)}, for a report that shows a further part of each result. */
+  /** Returns the groups in the order of their first result, which also agree in a further part. */
   static List<Group> group(Stream<TaskResult> results, Function<TaskResult, Object> part) {
     return groupBy(
         results, result -> List.of(key(result, EqualResults::outcome), part.apply(result)));

@@ -86,7 +86,7 @@ final class Preflight {
     List<TaskResult> rejections = check.failures().stream().filter(Preflight::isRejection).toList();
     List<Diagnostic> newerWork =
         check.warnings().stream()
-            .filter(each -> each.summary().equals(ProblemKind.CHECKOUT_BEHIND))
+            .filter(ProblemKind.CHECKOUT_BEHIND::matches)
             .toList();
     if (!newerWork.isEmpty()) {
       List<HostRun> all = List.copyOf(shared.hosts().all());

@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * The type that a key of a mapping has in Jinja2. In plumb's own values, every key is a string.
  *
- * <p>{@link Value.Entries} is published and cannot get another component, so the type is an entry
- * of its {@code keyPlaces}, which every copy of the mapping takes along.
+ * <p>The type is an entry of the mapping's {@code keyPlaces}, which every copy takes along. Stored
+ * digests contain that entry.
  */
 public enum MappingKeyType {
   STRING,

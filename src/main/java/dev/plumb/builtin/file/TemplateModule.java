@@ -92,7 +92,7 @@ public final class TemplateModule
     return spec.keepsIndentation(found)
         ? List.of(
             Diagnostic.warning(
-                ProblemKind.STRAY_INDENTATION,
+                ProblemKind.STRAY_INDENTATION.summary(),
                 Place.NONE,
                 "The file on the host has the indentation of the template's first directive, which shifts one line. Its next change removes that. To correct it now, set in plumb.yml:\n    strict_templates: true"))
         : List.of();

@@ -151,10 +151,6 @@ record AptSpec(
   }
 
   /** Returns the spec of a task that only updates the package lists. */
-  static AptSpec updating() {
-    return updating(AptOverrides.NONE);
-  }
-
   static AptSpec updating(AptOverrides overrides) {
     return new AptSpec(
         Optional.empty(),

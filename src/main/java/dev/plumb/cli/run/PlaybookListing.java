@@ -104,12 +104,12 @@ public final class PlaybookListing {
     section(
         "plumb cannot run these tasks, so a host that reaches one fails:",
         problems.stream()
-            .filter(each -> !ProblemKind.isRunByOriginal(each))
+            .filter(each -> !ProblemKind.RUN_BY_ORIGINAL.matches(each))
             .filter(each -> ProblemKind.isUnsupported(each) || ProblemKind.isLimitOfModule(each)),
         out);
     section(
         "These tasks run with Ansible's modules in place of plumb's:",
-        problems.stream().filter(ProblemKind::isRunByOriginal),
+        problems.stream().filter(ProblemKind.RUN_BY_ORIGINAL::matches),
         out);
   }
 

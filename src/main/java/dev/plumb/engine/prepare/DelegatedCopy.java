@@ -24,34 +24,18 @@ record DelegatedCopy(Value.Entries args, boolean betweenHosts) {
 
   /** Returns the arguments that do not depend on the host. */
   static DelegatedCopy of(Task task, PlumbModule<?, ?> module) {
-    return task.inherited().options().delegateTo().isPresent()
-            && task.has(ModuleTrait.USES_OWN_HOST)
-        ? new DelegatedCopy(declared(module, CopiesFromDelegate.of(module).delegatedArgs()), false)
-        : NONE;
+    return CopiesFromDelegate.of(module)
+        .filter(_ -> task.inherited().options().delegateTo().isPresent())
+        .map(copies -> new DelegatedCopy(copies.delegatedArgs(), false))
+        .orElse(NONE);
   }
 
   /** Returns the arguments with which another host reaches the task's host. */
   static DelegatedCopy toHost(
-      PlumbModule<?, ?> module, HostName host, Function<String, Optional<Value>> variables) {
-    CopiesFromDelegate copies = CopiesFromDelegate.of(module);
+      CopiesFromDelegate copies, HostName host, Function<String, Optional<Value>> variables) {
     String address = variables.apply("ansible_host").map(Value::toString).orElse(host.value());
     Value.Entries reach =
-        declared(
-            module,
-            copies.argsToReach(
-                address, variables.apply("ansible_user"), variables.apply("ansible_port")));
-    if (reach.map().isEmpty()) {
-      throw new BadInputException(
-          "Task cannot be delegated",
-          "The module %s copies to the task's own host. Remove \"delegate_to\"."
-              .formatted(module.name()));
-    }
-    return new DelegatedCopy(declared(module, copies.delegatedArgs()).overriddenBy(reach), true);
-  }
-
-  private static Value.Entries declared(PlumbModule<?, ?> module, Value.Entries args) {
-    Map<String, Value> known = new LinkedHashMap<>(args.map());
-    known.keySet().retainAll(module.argReader().args().stream().map(Argument::name).toList());
-    return Value.map(known);
+        copies.argsToReach(address, variables.apply("ansible_user"), variables.apply("ansible_port"));
+    return new DelegatedCopy(copies.delegatedArgs().overriddenBy(reach), true);
   }
 }

@@ -170,7 +170,7 @@ public record ModuleCall<S extends Record, T>(
                 effect ->
                     effect instanceof Effect.ControlPlay(PlayAction action)
                         && switch (action) {
-                          case END_PLAY, END_BATCH, END_HOST -> true;
+                          case END_PLAY, END_BATCH, END_HOST, END_ROLE -> true;
                           case FLUSH_HANDLERS,
                               CLEAR_HOST_ERRORS,
                               REFRESH_INVENTORY,

@@ -79,7 +79,7 @@ final class OriginalModule {
           .map(
               limit ->
                   Diagnostic.warning(
-                      ProblemKind.RUN_BY_ORIGINAL,
+                      ProblemKind.RUN_BY_ORIGINAL.summary(),
                       limit.place(),
                       limit.detail() + "\nThe task runs with " + original.get() + " instead."))
           .toList();

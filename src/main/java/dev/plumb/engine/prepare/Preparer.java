@@ -18,6 +18,7 @@ import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.CopiesFromDelegate;
 import dev.plumb.module.internal.AlwaysFails;
 import dev.plumb.module.internal.AsksVersions;
 import dev.plumb.module.internal.ChangesNothing;
@@ -494,9 +495,10 @@ public final class Preparer {
         // The files of the control machine take the usual way to the host.
         delegate = delegate.filter(other -> !other.value().equals("localhost"));
         implied =
-            delegate.isEmpty() || module instanceof OpaqueModule
-                ? DelegatedCopy.NONE
-                : argsToReachHost(entry.module(), local);
+            delegate
+                .flatMap(_ -> CopiesFromDelegate.of(entry.module()))
+                .map(copies -> argsToReachHost(copies, local))
+                .orElse(DelegatedCopy.NONE);
       }
       S spec =
           entry
@@ -573,11 +575,11 @@ public final class Preparer {
           : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
     }
 
-    private DelegatedCopy argsToReachHost(PlumbModule<?, ?> module, Map<String, Value> local) {
+    private DelegatedCopy argsToReachHost(CopiesFromDelegate copies, Map<String, Value> local) {
       // The scope of the call has the connection variables of the delegate.
       HostScope own = scope(-1, local);
       return DelegatedCopy.toHost(
-          module, host.host(), name -> own.lookup(name).map(value -> templates.render(value, own)));
+          copies, host.host(), name -> own.lookup(name).map(value -> templates.render(value, own)));
     }
 
     /**

@@ -57,7 +57,7 @@ public final class StaticChecks {
               warning ->
                   !all
                       && (ProblemKind.IGNORED_VARIABLES.matches(warning)
-                          || ProblemKind.isAboutPluginsNotRun(warning)))
+                          || ProblemKind.PLUGINS_NOT_RUN.matches(warning)))
           .forEach(found::add);
       playbook.plays().forEach(this::check);
     }

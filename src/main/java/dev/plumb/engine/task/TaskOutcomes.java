@@ -248,7 +248,7 @@ public final class TaskOutcomes {
   private Optional<Diagnostic> lackOfControlMachine(Outcome end) {
     return Stream.concat(items.stream(), Stream.of(end))
         .flatMap(each -> each.problem().stream())
-        .filter(ProblemKind::lacksControlMachine)
+        .filter(ProblemKind.NO_CONTROL_MACHINE::matches)
         .findFirst();
   }
 

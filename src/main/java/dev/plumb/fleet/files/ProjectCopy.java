@@ -131,7 +131,7 @@ public record ProjectCopy(
    */
   public BadInputException unavailable(String what) {
     Diagnostic reason =
-        Diagnostic.error(ProblemKind.NO_CONTROL_MACHINE, "The run needs " + what + ".");
+        Diagnostic.error(ProblemKind.NO_CONTROL_MACHINE.summary(), "The run needs " + what + ".");
     refusals.accept(reason);
     return new BadInputException(
         reason.withDetail(

@@ -213,7 +213,7 @@ public final class Functions {
           && args.getFirst() instanceof Value.Text text
           && text.text().equalsIgnoreCase("false")) {
         warn(
-            ProblemKind.MIXED_OPERANDS,
+            ProblemKind.MIXED_OPERANDS.summary(),
             "truthy() is true for the string \"false\", which -e and INI inventories set. Write bool() instead.");
       }
     }

@@ -64,7 +64,7 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
             index ->
                 added(
                     Diagnostic.warning(
-                        ProblemKind.MIXED_OPERANDS,
+                        ProblemKind.MIXED_OPERANDS.summary(),
                         written.placeOf(index, 1),
                         "\"|\" means \"or\", and applies no filter."),
                     written,

@@ -142,7 +142,7 @@ record OperandChecks(TemplateSource written, int shift, Rendering rendering)
   }
 
   private void warn(Place place, String detail) {
-    rendering.warn(Diagnostic.warning(ProblemKind.MIXED_OPERANDS, place, detail));
+    rendering.warn(Diagnostic.warning(ProblemKind.MIXED_OPERANDS.summary(), place, detail));
   }
 
   private Place place(Operand operand) {

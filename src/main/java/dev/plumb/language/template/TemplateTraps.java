@@ -108,7 +108,7 @@ public final class TemplateTraps {
   /** Prevents the warning of an indentation that the caller corrects. */
   void dismissIndentation(TemplateSource written, TemplateCompiler.Compiled compiled) {
     problems(written, compiled).stream()
-        .filter(problem -> problem.summary().equals(ProblemKind.STRAY_INDENTATION))
+        .filter(ProblemKind.STRAY_INDENTATION::matches)
         .forEach(this::isNew);
   }
 
@@ -158,11 +158,11 @@ public final class TemplateTraps {
   private Diagnostic problem(Misreading found, Place place) {
     String summary =
         switch (found.trap()) {
-          case DEFAULT_TAKES_CONDITION -> ProblemKind.DEFAULT_IN_CONDITION;
+          case DEFAULT_TAKES_CONDITION -> ProblemKind.DEFAULT_IN_CONDITION.summary();
           case DEFAULT_TAKES_CALCULATION, DEFAULT_MAY_TAKE_BUILT_IN ->
-              ProblemKind.DEFAULT_IN_CALCULATION;
-          case COMPARISON_ENDS_TAG -> ProblemKind.COMPARISON_IN_TAG;
-          case INDENTATION_STAYS -> ProblemKind.STRAY_INDENTATION;
+              ProblemKind.DEFAULT_IN_CALCULATION.summary();
+          case COMPARISON_ENDS_TAG -> ProblemKind.COMPARISON_IN_TAG.summary();
+          case INDENTATION_STAYS -> ProblemKind.STRAY_INDENTATION.summary();
         };
     String detail =
         switch (found.trap()) {

@@ -319,7 +319,7 @@ public final class Templates {
         if (TemplateSource.hasIgnoredSign(text)) {
           problems.add(
               Diagnostic.warning(
-                  ProblemKind.MISREAD_VALUE,
+                  ProblemKind.MISREAD_VALUE.summary(),
                   text.place(),
                   "YAML reads a \"!\" before a quote as a tag, and drops it. Remove it, or write for a negation:\n    "
                       + TemplateSource.expression(text).scalar("!(" + text.text() + ")")));

@@ -82,7 +82,7 @@ final class TextTraps {
       boolean isParameter = name.matches("\\d\\d?");
       if ((isParameter || (assigned.contains(name) && isVariable.test(name))) && named.add(name)) {
         warn(
-            ProblemKind.SHELL_VARIABLE,
+            ProblemKind.SHELL_VARIABLE.summary(),
             span.start(),
             span.length(),
             (isParameter
@@ -181,7 +181,7 @@ final class TextTraps {
 
   private void asText(MatchResult code, String remedy) {
     warn(
-        ProblemKind.UNRENDERED_CODE,
+        ProblemKind.UNRENDERED_CODE.summary(),
         code.start(),
         code.group().length(),
         "plumb writes \"%s\" as it is. %s\nIf the text is intended, put it between %s and %s."

@@ -40,7 +40,7 @@ final class WrittenScalars {
     if (name.find() && Redaction.isSecretName(name.group(1))) {
       return Optional.of(
           Diagnostic.warning(
-              ProblemKind.MISREAD_VALUE,
+              ProblemKind.MISREAD_VALUE.summary(),
               place.withoutText(),
               "This value is read as %s, which becomes another text. Put it in quotes."
                   .formatted(value.kind())));
@@ -50,7 +50,7 @@ final class WrittenScalars {
     String quoted = changing.group(1) == null ? written : "'" + written + "'";
     return Optional.of(
         Diagnostic.warning(
-            ProblemKind.MISREAD_VALUE,
+            ProblemKind.MISREAD_VALUE.summary(),
             place,
             "%1$s is read as %2$s, so it becomes the text %3$s. If you mean that, write %3$s. Otherwise write:\n    \"%4$s\""
                 .formatted(

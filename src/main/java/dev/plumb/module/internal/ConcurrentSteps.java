@@ -18,9 +18,7 @@ public final class ConcurrentSteps {
   /** The default timeout of a step, once for each host on the link. */
   private static final Duration TIMEOUT = Duration.ofMinutes(30L * MAX_HOSTS);
 
-  /**
-   * An environment variable, because the published records of steps cannot get another component.
-   */
+  /** An environment variable, like a command's other marks. Saved plans have its digest. */
   private static final String MARK = "PLUMB_CONCURRENT";
 
   private ConcurrentSteps() {}

@@ -23,12 +23,9 @@ public interface CopiesFromDelegate {
         : Value.object("peer", peer);
   }
 
-  /**
-   * Modules of other jars have only the trait, and get those of these arguments that they declare.
-   */
-  static CopiesFromDelegate of(PlumbModule<?, ?> module) {
+  static Optional<CopiesFromDelegate> of(PlumbModule<?, ?> module) {
     return DecoratedModule.innermost(module) instanceof CopiesFromDelegate own
-        ? own
-        : new CopiesFromDelegate() {};
+        ? Optional.of(own)
+        : Optional.empty();
   }
 }

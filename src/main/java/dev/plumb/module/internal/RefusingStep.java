@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public final class RefusingStep {
 
-  /** An environment variable, because the published records of steps cannot get another case. */
+  /** An environment variable, like a command's other marks. Saved plans have its digest. */
   private static final String MARK = "PLUMB_REFUSES";
 
   private RefusingStep() {}

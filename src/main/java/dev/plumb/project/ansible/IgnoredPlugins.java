@@ -34,7 +34,7 @@ final class IgnoredPlugins {
         ? Optional.empty()
         : Optional.of(
             Diagnostic.warning(
-                ProblemKind.PLUGINS_NOT_RUN,
+                ProblemKind.PLUGINS_NOT_RUN.summary(),
                 Place.NONE,
                 "plumb runs no callback, connection or become plugins, so results may differ from Ansible's. The directory %s has %s."
                     .formatted(directory, names)));

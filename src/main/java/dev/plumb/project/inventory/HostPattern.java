@@ -215,7 +215,7 @@ final class HostPattern {
     inventory.hosts().forEach(host -> known.add(host.value()));
     String within = term.equals(pattern) ? "" : ", which the pattern \"" + pattern + "\" refers to";
     reportNoMatch(
-        ProblemKind.NO_HOST_MATCHES,
+        ProblemKind.NO_HOST_MATCHES.summary(),
         term,
         "The inventory has no host or group \"%s\"%s. Its groups are %s.%s"
             .formatted(

@@ -15,8 +15,6 @@ public enum TaskFlag {
   MAY_END_PLAY,
   /** Updates some facts if it changes the host. */
   CHANGES_FACTS,
-  /** Ends only its role on a host, not the play. */
-  ENDS_ROLE,
   /** Does not fail if it notifies a handler that does not exist. */
   IGNORES_UNKNOWN_HANDLERS
 }

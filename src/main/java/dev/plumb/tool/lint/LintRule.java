@@ -16,30 +16,30 @@ import java.util.Optional;
 public enum LintRule {
   CERTAIN_FAILURE(ProblemKind.CERTAIN_FAILURE.summary()),
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
-  COMPARISON_IN_TAG(ProblemKind.COMPARISON_IN_TAG),
+  COMPARISON_IN_TAG(ProblemKind.COMPARISON_IN_TAG.summary()),
   CONFLICT_MARKERS(ConflictMarkers.SUMMARY),
   CRLF_TEMPLATE("Template with CRLF line endings"),
   DECIMAL_MODE("Mode is a decimal number"),
-  DEFAULT_IN_CALCULATION(ProblemKind.DEFAULT_IN_CALCULATION),
-  DEFAULT_IN_CONDITION(ProblemKind.DEFAULT_IN_CONDITION),
+  DEFAULT_IN_CALCULATION(ProblemKind.DEFAULT_IN_CALCULATION.summary()),
+  DEFAULT_IN_CONDITION(ProblemKind.DEFAULT_IN_CONDITION.summary()),
   INVALID_SETTING("Setting is not as described"),
   INVALID_TEMPLATE("Template cannot be rendered"),
   JINJA(ProblemKind.JINJA_EXPRESSION.summary()),
-  LITERAL_REFERENCE(ProblemKind.LITERAL_REFERENCE),
+  LITERAL_REFERENCE(ProblemKind.LITERAL_REFERENCE.summary()),
   LITERAL_SECRET("Secret in plain text"),
-  MISREAD_VALUE(ProblemKind.MISREAD_VALUE),
+  MISREAD_VALUE(ProblemKind.MISREAD_VALUE.summary()),
   MISSING_MODE("Missing mode"),
   MISSPELT_VARIABLE("Variable has no effect"),
-  MIXED_OPERANDS(ProblemKind.MIXED_OPERANDS),
+  MIXED_OPERANDS(ProblemKind.MIXED_OPERANDS.summary()),
   NO_CHANGED_WHEN("Command runs every time"),
   OVERRIDDEN_VARIABLE("Variable is always overridden"),
   PACKAGE_LATEST("Version not fixed"),
   RISKY_SHELL_PIPE("Failure hidden by a pipe"),
   SHADOWED_VARIABLE("Shadowed variable"),
-  SHELL_VARIABLE(ProblemKind.SHELL_VARIABLE),
-  STRAY_INDENTATION(ProblemKind.STRAY_INDENTATION),
+  SHELL_VARIABLE(ProblemKind.SHELL_VARIABLE.summary()),
+  STRAY_INDENTATION(ProblemKind.STRAY_INDENTATION.summary()),
   TYPOGRAPHIC_QUOTES("Typographic quotes"),
-  UNRENDERED_CODE(ProblemKind.UNRENDERED_CODE),
+  UNRENDERED_CODE(ProblemKind.UNRENDERED_CODE.summary()),
   UNSTABLE_TEMPLATE("Template changes on every run"),
   UNUSED("Unused definition");
 
@@ -60,9 +60,9 @@ public enum LintRule {
 
   /** Returns the rule that a warning is about. Errors have none, as they cannot be switched off. */
   public static Optional<LintRule> of(Diagnostic problem) {
-    return problem.isError()
-        ? Optional.empty()
-        : ProblemKind.among(List.of(values()), LintRule::summary, problem);
+    return Arrays.stream(values())
+        .filter(rule -> !problem.isError() && rule.summary.equals(problem.summary()))
+        .findFirst();
   }
 
   /** Returns the rule with a name. */

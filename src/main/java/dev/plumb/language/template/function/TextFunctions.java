@@ -101,7 +101,7 @@ public final class TextFunctions {
   private static Value replace(
       Matcher matcher, String replacement, ExpressionFunction.Caller caller) {
     if (PythonPattern.keepsReference(replacement, matcher.groupCount())) {
-      caller.warn(ProblemKind.LITERAL_REFERENCE, PythonPattern.NO_GROUPS);
+      caller.warn(ProblemKind.LITERAL_REFERENCE.summary(), PythonPattern.NO_GROUPS);
     }
     return Value.text(
         matcher.replaceAll(

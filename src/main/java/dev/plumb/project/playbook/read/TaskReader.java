@@ -129,16 +129,16 @@ final class TaskReader {
           String module = module(key, own, fields).or(() -> namesake(key, own, fields)).orElse(key);
           Value args = VariablePairs.read(module, args(written, key, own), loading);
           Set<ModuleTrait> traits = loading.modules().traits(module, args);
-          boolean endsRole =
-              traits.contains(ModuleTrait.CONTROLS_PLAY) && endsRole(args, fields, own);
+          if (traits.contains(ModuleTrait.CONTROLS_PLAY)) {
+            requireRoleToEnd(args, fields, own);
+          }
           Task task =
               new Task(
                   name.orElse(Value.text(shortName(key))),
                   module,
-                  // The published PlayAction cannot get another constant.
-                  endsRole ? Value.text("end_host") : args,
+                  args,
                   traits,
-                  endsRole ? Set.of(TaskFlag.ENDS_ROLE) : async,
+                  async,
                   own.location(entries.place(), fields.keyPlace(key)),
                   own.inherited(),
                   loop,
@@ -160,8 +160,7 @@ final class TaskReader {
         });
   }
 
-  /** Returns whether the arguments of {@code meta} end a role; reports it if there is none. */
-  private static boolean endsRole(Value args, Fields fields, InheritedKeywords around) {
+  private static void requireRoleToEnd(Value args, Fields fields, InheritedKeywords around) {
     Value action = args instanceof Value.Entries map ? map.get("action").orElse(args) : args;
     boolean ends = action.toString().strip().equals("end_role");
     if (ends && (around.role().isEmpty() || around.ofHandlers())) {
@@ -171,7 +170,6 @@ final class TaskReader {
           "\"end_role\" is only valid among the tasks of a role. To end the play on a host, use"
               + " \"end_host\".");
     }
-    return ends;
   }
 
   /**
