@@ -26,8 +26,8 @@ public record Change(
   public static final Set<String> PERMISSIONS = Set.of("mode", "owner", "group");
 
   /**
-   * Joins the texts of {@link #describedAs} to {@code before}. A further component would
-   * change the digests of saved plans.
+   * Joins the texts of {@link #describedAs} to {@code before}. A further component would change the
+   * digests of saved plans.
    */
   private static final String DESCRIBED = "\0described\0";
 

@@ -15,7 +15,6 @@ import dev.plumb.project.playbook.EarlyRead;
 import dev.plumb.project.playbook.Location;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Role;
-import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
 import java.util.HashSet;
@@ -416,7 +415,17 @@ public final class PlayRun {
       case END_HOST -> on.forEach(HostRun::endPlay);
       case END_ROLE -> {
         // The action can be a template, which nothing has checked when the playbook was read.
-        Role role = instance.task().location().role().orElseThrow(() -> new BadInputException("No role to end", instance.task().location().place(), "\"end_role\" is only valid among the tasks of a role."));
+        Role role =
+            instance
+                .task()
+                .location()
+                .role()
+                .orElseThrow(
+                    () ->
+                        new BadInputException(
+                            "No role to end",
+                            instance.task().location().place(),
+                            "\"end_role\" is only valid among the tasks of a role."));
         on.forEach(host -> host.endRole(role));
       }
       case CLEAR_HOST_ERRORS -> {

@@ -248,9 +248,9 @@ public final class TaskRunner {
                         : Stream.empty())
             .findFirst();
     if (!isCertain && call.endsPlay()) {
-      boolean endsAll = Set.of(PlayAction.END_PLAY, PlayAction.END_BATCH).contains(action.orElseThrow());
-      (endsAll ? hosts : List.of(host))
-          .forEach(each -> each.unknowns().mayEndPlay());
+      boolean endsAll =
+          Set.of(PlayAction.END_PLAY, PlayAction.END_BATCH).contains(action.orElseThrow());
+      (endsAll ? hosts : List.of(host)).forEach(each -> each.unknowns().mayEndPlay());
     }
     return isCertain ? action : Optional.empty();
   }

@@ -85,9 +85,7 @@ final class Preflight {
     EventPublisher events = shared.tasks().events();
     List<TaskResult> rejections = check.failures().stream().filter(Preflight::isRejection).toList();
     List<Diagnostic> newerWork =
-        check.warnings().stream()
-            .filter(ProblemKind.CHECKOUT_BEHIND::matches)
-            .toList();
+        check.warnings().stream().filter(ProblemKind.CHECKOUT_BEHIND::matches).toList();
     if (!newerWork.isEmpty()) {
       List<HostRun> all = List.copyOf(shared.hosts().all());
       events.publish(new Event.PlayStarted(first.name(), first.place(), EngineRun.names(all)));

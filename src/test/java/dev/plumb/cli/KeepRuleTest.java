@@ -43,10 +43,7 @@ class KeepRuleTest extends TeamFixture {
   void keepsItsThing(KeepRule rule) {
     String options = arrange(rule);
     // The warning of a restoration names the thing.
-    String reason =
-        rule == KeepRule.NEEDED
-            ? "needs the file ~b"
-            : rule.because("\0", "\0").text();
+    String reason = rule == KeepRule.NEEDED ? "needs the file ~b" : rule.because("\0", "\0").text();
     assertThat(
             plumb(rule == KeepRule.HOST_NOT_APPLIED ? 6 : 0, "prune site.yml -y -v" + options)
                 .lines())
@@ -216,7 +213,6 @@ class KeepRuleTest extends TeamFixture {
 
   private static String row(KeepRule rule) {
     return "| %s | %s | %s |"
-        .formatted(
-            rule.because("...", "...").text(), rule.sentence(), rule.wayOut());
+        .formatted(rule.because("...", "...").text(), rule.sentence(), rule.wayOut());
   }
 }

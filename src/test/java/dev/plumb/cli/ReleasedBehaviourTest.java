@@ -195,8 +195,8 @@ class ReleasedBehaviourTest {
 
     assertThat(project.file("marked")).hasContent("a");
     assertThat(project.output())
-        .contains(            "Warning: Command for a CI runner escaped",
-            "HTTP_PROXY is set").doesNotContain("order mark");
+        .contains("Warning: Command for a CI runner escaped", "HTTP_PROXY is set")
+        .doesNotContain("order mark");
   }
 
   @Test

@@ -1,15 +1,10 @@
 package dev.plumb.engine.prepare;
 
-import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.module.Argument;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.internal.CopiesFromDelegate;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -35,7 +30,8 @@ record DelegatedCopy(Value.Entries args, boolean betweenHosts) {
       CopiesFromDelegate copies, HostName host, Function<String, Optional<Value>> variables) {
     String address = variables.apply("ansible_host").map(Value::toString).orElse(host.value());
     Value.Entries reach =
-        copies.argsToReach(address, variables.apply("ansible_user"), variables.apply("ansible_port"));
+        copies.argsToReach(
+            address, variables.apply("ansible_user"), variables.apply("ansible_port"));
     return new DelegatedCopy(copies.delegatedArgs().overriddenBy(reach), true);
   }
 }

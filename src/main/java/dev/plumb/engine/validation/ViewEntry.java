@@ -60,7 +60,8 @@ public sealed interface ViewEntry {
     String describe() {
       return source.hidden() || name.isEmpty()
           ? "the task \"%s\" has to run first".formatted(source.name())
-          : "it needs %s, which the task \"%s\" has yet to install or change".formatted(name, source.name());
+          : "it needs %s, which the task \"%s\" has yet to install or change"
+              .formatted(name, source.name());
     }
   }
 

@@ -13,7 +13,6 @@ import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import freemarker.core.Environment;
 import freemarker.core.FirstDirective;
-import freemarker.core.InvalidReferenceException;
 import freemarker.core.Operands;
 import freemarker.core.TemplateGuard;
 import freemarker.template.TemplateBooleanModel;

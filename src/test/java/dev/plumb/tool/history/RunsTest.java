@@ -94,7 +94,8 @@ class RunsTest {
     plumb("check", file("site.yml"), "-i", file("hosts.yml"), "-e", "text=two");
     assertThat(plumb("runs", "--format", "json")).isEqualTo(5);
     assertThat(output("runs"))
-        .endsWith("\na  always: changed in each of the last 5 runs\na  message: changed again after it was in sync\n");
+        .endsWith(
+            "\na  always: changed in each of the last 5 runs\na  message: changed again after it was in sync\n");
   }
 
   @Test
