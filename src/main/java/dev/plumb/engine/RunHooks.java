@@ -152,8 +152,8 @@ public record RunHooks(
     return with(copy -> copy.confinement = Optional.of(other));
   }
 
-  public RunHooks keeping(Optional<? extends KeptValues> other) {
-    return with(copy -> copy.kept = other.map(KeptValues.class::cast));
+  public RunHooks keeping(KeptValues other) {
+    return with(copy -> copy.kept = Optional.of(other));
   }
 
   public RunHooks withHealth(List<Playbook> other) {

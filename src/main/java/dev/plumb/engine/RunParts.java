@@ -170,7 +170,7 @@ record RunParts(
         new EventPublisher(
             events,
             clock,
-            hooks.guard().expectsCredentials() ? redaction.withoutCredentials() : redaction,
+            redaction,
             preparer.hiddenArguments(),
             options.diff(),
             hooks.guard(),

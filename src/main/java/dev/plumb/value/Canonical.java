@@ -32,39 +32,24 @@ public final class Canonical {
 
   private Canonical() {}
 
-  /** Returns the text of versions before 0.3.0, whose mappings had only strings as keys. */
-  public static String withoutKeyTypes(Object value) {
-    return text(value, false);
-  }
-
   public static String text(Object value) {
-    return text(value, true);
-  }
-
-  private static String text(Object value, boolean keyTypes) {
     return switch (value) {
       case Place _ -> "";
       case Secret secret -> quoted(secret.reveal());
       case Bytes bytes -> bytes.sha256().hex();
       case Content content -> content.sha256().hex();
       case Sha256 digest -> digest.hex();
-      case Optional<?> optional -> optional.map(item -> text(item, keyTypes)).orElse("none");
+      case Optional<?> optional -> optional.map(Canonical::text).orElse("none");
       case Map<?, ?> map ->
           map.entrySet().stream()
               .filter(entry -> !MappingKeyType.isTemplateMark(entry))
-              .filter(entry -> keyTypes || !MappingKeyType.isMark(entry))
-              .map(entry -> text(entry.getKey()) + "=" + text(entry.getValue(), keyTypes))
+              .map(entry -> text(entry.getKey()) + "=" + text(entry.getValue()))
               .sorted()
               .collect(Collectors.joining(",", "{", "}"));
       case Set<?> set ->
-          set.stream()
-              .map(item -> text(item, keyTypes))
-              .sorted()
-              .collect(Collectors.joining(",", "{", "}"));
+          set.stream().map(Canonical::text).sorted().collect(Collectors.joining(",", "{", "}"));
       case Collection<?> list ->
-          list.stream()
-              .map(item -> text(item, keyTypes))
-              .collect(Collectors.joining(",", "[", "]"));
+          list.stream().map(Canonical::text).collect(Collectors.joining(",", "[", "]"));
       // As any other record, but without reflection: a directory may have many thousands.
       case FileTree.Entry.File(String path, Content content, FileMode(int bits)) ->
           "File("
@@ -74,18 +59,18 @@ public final class Canonical {
               + ",FileMode("
               + quoted(String.valueOf(bits))
               + "))";
-      case Record structure -> record(structure, keyTypes);
+      case Record structure -> record(structure);
       default -> quoted(value.toString());
     };
   }
 
-  private static String record(Record structure, boolean keyTypes) {
+  private static String record(Record structure) {
     List<String> texts = new ArrayList<>();
     for (RecordComponent component : RecordComponents.of(structure.getClass())) {
       Object value = component(structure, component);
       if (!isLeftOut(component, value)) {
         String name = isPositional(component) ? "" : component.getName() + "=";
-        texts.add(name + text(value, keyTypes));
+        texts.add(name + text(value));
       }
     }
     String name = StoredShape.of(structure.getClass()).name();

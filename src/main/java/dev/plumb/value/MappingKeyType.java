@@ -69,8 +69,4 @@ public enum MappingKeyType {
   private String mark(String key) {
     return key + '\0' + name();
   }
-
-  static boolean isMark(Map.Entry<?, ?> entry) {
-    return entry.getValue() instanceof Place && entry.getKey().toString().contains("\0");
-  }
 }

@@ -3,7 +3,6 @@ package dev.plumb.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.Needs;
 import dev.plumb.remote.StateFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -20,10 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plans of releases, for changes that this version predicts or makes in another way. */
+/** A plan of another version applies if its digests are equal, and is refused otherwise. */
 class ReleasedPlansTest {
 
   private static final String KEY = "the key of the sample plan";
@@ -102,10 +100,9 @@ class ReleasedPlansTest {
     assertThat(shell.plumb(script)).as(shell::output).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"commands", "0.7.0/commands"})
-  void appliesAPlanOfFiles(String plan) throws IOException {
-    assertThat(project.plumb("apply", "--plan", sample(plan), "--lock-timeout", "600"))
+  @Test
+  void appliesAPlanOfFiles() throws IOException {
+    assertThat(project.plumb("apply", "--plan", sample("0.7.0/commands"), "--lock-timeout", "600"))
         .as(project::output)
         .isZero();
 
@@ -118,33 +115,15 @@ class ReleasedPlansTest {
     assertThat(BASE.resolve("lines")).hasContent("one\ntwo");
   }
 
-  @Test
-  void appliesAPlanWhoseTasksAreNowUnknown() {
-    assertThat(project.plumb("apply", "--plan", sample("0.2.0/certain")))
-        .as(project::output)
-        .isZero();
-
-    assertThat(BASE.toFile().list())
-        .containsExactlyInAnyOrder("old", "source", "lines", "one", "two", "new");
-  }
-
-  @Test
-  void permitsNoUnplannedChangeOfATaskThatIsNowUnknown() throws IOException {
-    Files.writeString(BASE.resolve("old"), "edited");
-
-    assertThat(project.plumb("apply", "--plan", sample("0.2.0/certain")))
+  @ParameterizedTest
+  @ValueSource(strings = {"commands", "0.2.0/certain"})
+  void refusesAPlanWithOtherCommandsBeforeAnyChange(String plan) {
+    assertThat(project.plumb("apply", "--allow-unknown", "--plan", sample(plan)))
         .as(project::output)
         .isEqualTo(6);
 
-    assertThat(BASE.resolve("old")).hasContent("edited");
-  }
-
-  @Test
-  void acceptsAPlanOfAUser() {
-    Needs.root();
-
-    assertThat(check(sample("user"))).as(project::output).isEqualTo(2);
-    assertThat(project.output()).contains("a user");
+    assertThat(project.output()).contains("Plan outdated", "Plan again with this version.");
+    assertThat(BASE.toFile().list()).containsExactlyInAnyOrder("old", "source", "lines");
   }
 
   @Test
@@ -154,79 +133,46 @@ class ReleasedPlansTest {
     Files.writeString(BASE.resolve("lines"), "other\n");
     chmod(Files.createDirectory(BASE.resolve("two")), "rwxr-x---");
 
-    assertThat(check(sample("commands"))).isEqualTo(6);
+    assertThat(check(sample("0.7.0/commands"))).isEqualTo(6);
     assertThat(
             project.output().lines().filter(line -> line.contains("the task")).map(String::strip))
         .containsExactly(
             "the task \"a copy on the host\" on localhost",
             "the task \"a line\" on localhost",
             "the task \"a mode\" on localhost",
+            "the task \"directories\" on localhost",
             "the task \"directories\" on localhost (item two): planned changed, now none");
   }
 
-  @Test
-  void asksBeforeATaskWhoseArgumentsThePlanDoesNotCover() {
-    project.variables.put("NAME", "another");
-
-    assertThat(check(sample("environment"))).isEqualTo(6);
-    assertThat(project.output())
-        .contains("Arguments not in the plan", "the task \"a directory\"", "--allow-unknown");
-
-    assertThat(
-            project.plumb("apply", "--check", "--allow-unknown", "--plan", sample("environment")))
-        .isEqualTo(2);
-    assertThat(project.output()).contains("Arguments not in the plan");
-  }
-
-  @Test
-  void comparesTheArgumentsOfALaterPlanByTheirDigest() throws Exception {
-    project.variables.put("NAME", "planned");
-    String task = "- file: {path: \"%s/${env('NAME')}\", state: directory}".formatted(BASE);
-    project.run("plan", task, "-o", project.path("now.plan"));
-    String content = withOtherCommands();
-    String ofOtherVersion =
-        signed("other.plan", content.replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"0.1.9\""));
-
-    assertThat(check(ofOtherVersion)).as(project::output).isEqualTo(2);
-    assertThat(check(signed("same.plan", content))).isEqualTo(6);
-    project.variables.put("NAME", "another");
-    assertThat(check(ofOtherVersion)).isEqualTo(6);
-    assertThat(project.output()).contains("Plan outdated");
-  }
-
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "set_fact: {name: plain}                        | 2",
-        "set_fact: {name: \"${env('NAME')}\"}         | 6",
-        "stat: {path: /}, register: name                | 6",
-        "stat: {path: /}, register: other, vars: {x: y} | 2"
-      })
-  void followsTheVariablesOfATaskWithoutThatDigest(String earlier, int status) throws Exception {
-    project.variables.put("NAME", "planned");
-    String tasks =
-        """
-        - {%s}
-        - file: {path: "%s/${derived}", state: directory}
-          vars: {derived: "${(name??)?c}"}
-        """
-            .formatted(earlier, BASE);
-    project.run("plan", tasks, "-o", project.path("now.plan"));
-    String content =
-        withOtherCommands()
-            .replaceFirst(",\"declarations\":.*", "}")
-            .replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"0.1.0\"");
+  @ValueSource(strings = {"0.1.0", "0.5.0", "0.7.0"})
+  void decidesByTheDigestsAlone(String version) throws Exception {
+    String plan = unsignedPlanOf(version);
 
-    assertThat(check(signed("old.plan", content))).as(project::output).isEqualTo(status);
-    assertThat(project.output().contains("Arguments not in the plan")).isEqualTo(status == 6);
+    assertThat(check(signed("equal.plan", plan))).as(project::output).isEqualTo(2);
+    assertThat(check(signed("other.plan", plan.replaceFirst("\"changed \\w+\"", "\"changed 0\""))))
+        .isEqualTo(6);
+    assertThat(project.output())
+        .contains("plumb %s made the plan".formatted(version), "Plan again");
   }
 
-  /** Returns the plan just made without its signature, and with another digest of its task. */
-  private String withOtherCommands() throws IOException {
+  @Test
+  void acceptsAnEqualPlanWithoutKeptValues() throws Exception {
+    String plan = unsignedPlanOf("0.5.0").replaceFirst(",\"values\":.*", "}");
+
+    assertThat(plan).doesNotContain("nonce");
+    assertThat(check(signed("equal.plan", plan))).as(project::output).isEqualTo(2);
+  }
+
+  private String unsignedPlanOf(String version) throws IOException {
+    project.run(
+        "plan",
+        "- file: {path: %s/one, state: directory}".formatted(BASE),
+        "-o",
+        project.path("now.plan"));
     return Files.readString(project.file("now.plan"))
         .replaceFirst("\\{\"hmac_sha256.*\n", "")
-        .replaceFirst("\"changed \\w+\"", "\"changed 0\"");
+        .replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"%s\"".formatted(version));
   }
 
   private String signed(String name, String content) throws Exception {
@@ -238,14 +184,7 @@ class ReleasedPlansTest {
 
   @Test
   void advisesAnUpgradeForAPlanOfANewerVersion() throws Exception {
-    project.run(
-        "plan",
-        "- file: {path: %s/one, state: directory}".formatted(BASE),
-        "-o",
-        project.path("now.plan"));
-    String newer =
-        withOtherCommands()
-            .replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"0.100.0\",\"more\":1");
+    String newer = unsignedPlanOf("0.100.0").replaceFirst("\"plumb\":", "\"more\":1,$0");
 
     assertThat(check(signed("same.plan", newer))).as(project::output).isEqualTo(2);
     assertThat(

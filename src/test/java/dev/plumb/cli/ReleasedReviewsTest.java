@@ -16,9 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plans of releases that show, mask or predict their changes in another way than this version. */
+/** Plans of releases with private files, masks, assumptions and kept values, also as reviews. */
 class ReleasedReviewsTest {
 
   private static final Path SAMPLES = Path.of("src/test/resources/released");
@@ -72,10 +71,6 @@ class ReleasedReviewsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0.5.0/files.plan, --diff",
-    "0.5.0/assemble.plan, --allow-declared",
-    "0.6.0/files.plan, --diff",
-    "0.6.0/files.plan, --allow-declared",
     "0.7.0/files.plan, --diff",
     "0.7.0/files.plan, --allow-declared",
     "0.7.0/hidden.plan, --diff",
@@ -87,9 +82,6 @@ class ReleasedReviewsTest {
 
   @Test
   void rendersTheValuesOfAPlan() {
-    assertThat(check("0.6.0/values.plan", "--diff")).as(project::output).isEqualTo(2);
-    assertThat(project.output())
-        .contains("+2027-01-02T07:50:46.384485 1798876246 1798876246 503125090");
     assertThat(check("0.7.0/values.plan", "--diff")).as(project::output).isEqualTo(2);
     assertThat(project.output())
         .contains("+2027-01-05T05:02:36.064152 1799125356 1799125356 158713199");
@@ -116,43 +108,34 @@ class ReleasedReviewsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "files.yml, 0.5.0/files.plan",
-    "files.yml, 0.6.0/files.plan",
-    "files.yml, 0.7.0/files.plan",
-    "0.5.0/assuming.yml, 0.7.0/assuming.plan",
-    "0.5.0/assemble.yml, 0.5.0/assemble.plan",
-    "0.5.0/assuming.yml, 0.5.0/assuming.plan"
-  })
+  @CsvSource({"files.yml, 0.7.0/files.plan", "0.5.0/assuming.yml, 0.7.0/assuming.plan"})
   void countsAPlanAsReviewed(String playbook, String plan) throws IOException {
     assertThat(deploy(playbook, plan)).as(project::output).isEqualTo(2);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.5.0/files.plan", "0.6.0/files.plan"})
-  void countsNoOtherArgumentsAndNoOtherState(String plan) throws IOException {
+  @CsvSource({"files.yml, 0.5.0", "files.yml, 0.6.0", "hidden.yml, 0.5.0"})
+  void countsNoPlanWithOtherCommands(String playbook, String version) throws IOException {
+    assertThat(deploy(playbook, version + "/" + playbook.replace("yml", "plan"))).isEqualTo(6);
+    assertThat(project.output())
+        .contains("Changes not reviewed", "A plan of plumb " + version, "Plan again");
+  }
+
+  @Test
+  void countsNoOtherArgumentsAndNoOtherState() throws IOException {
     project.variables.putAll(Map.of("TEXT", "other", "DB_PASSWORD", "blue-kettle-8"));
     sh("echo edited >private; echo edited >b");
 
-    assertThat(deploy("files.yml", plan)).isEqualTo(6);
+    assertThat(deploy("files.yml", "0.7.0/files.plan")).isEqualTo(6);
     assertThat(project.output())
         .contains("a new file", "a private file", "a template", "(item b)")
         .doesNotContain("a link", "a key", "(item a)");
   }
 
   @Test
-  void refusesAnAssemblyOverAFileThatThePlanDidNotFind() {
-    sh("echo edited >new");
-
-    assertThat(check("0.5.0/assemble.plan", "--allow-declared")).isEqualTo(6);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0.5.0/hidden.plan, 6", "0.6.0/hidden.plan, 2"})
-  void countsNoOtherContentBehindAMask(String plan, int unchanged) throws IOException {
-    // Nothing in the plan of 0.5.0 shows which content its hidden copy has.
-    assertThat(deploy("hidden.yml", plan)).as(project::output).isEqualTo(unchanged);
-    assertThat(project.output()).doesNotContainPattern("the task \"a (secret|guessed|new)");
+  void countsNoOtherContentBehindAMask() throws IOException {
+    String plan = "0.7.0/hidden.plan";
+    assertThat(deploy("hidden.yml", plan)).as(project::output).isEqualTo(2);
 
     sh("echo edited | tee private to/other >from/first");
 
@@ -164,10 +147,10 @@ class ReleasedReviewsTest {
 
   @Test
   void appliesNoPlanOverOtherContentBehindAMask() {
-    assertThat(check("0.6.0/hidden.plan", "--diff")).as(project::output).isEqualTo(2);
+    assertThat(check("0.7.0/hidden.plan", "--diff")).as(project::output).isEqualTo(2);
 
     sh("echo edited >private");
 
-    assertThat(check("0.6.0/hidden.plan", "--diff")).isEqualTo(6);
+    assertThat(check("0.7.0/hidden.plan", "--diff")).isEqualTo(6);
   }
 }

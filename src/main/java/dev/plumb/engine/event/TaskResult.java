@@ -111,17 +111,9 @@ public record TaskResult(
 
   /** Returns the same result with an excuse for the failure. */
   public TaskResult with(Excuse other) {
-    return with(task, other);
-  }
-
-  public TaskResult named(String name) {
-    return with(name, excuse);
-  }
-
-  private TaskResult with(String name, Excuse other) {
     return new TaskResult(
         play,
-        name,
+        task,
         module,
         host,
         item,

@@ -92,9 +92,4 @@ public interface PlanGuard {
 
   /** Called in a check for a call that depends on the check mode, and that an apply does make. */
   default void changesOnlyInApply() {}
-
-  /** Returns whether a silent check must word its results as a plan that shows credentials does. */
-  default boolean expectsCredentials() {
-    return false;
-  }
 }

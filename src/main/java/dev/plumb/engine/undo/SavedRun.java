@@ -8,8 +8,8 @@ import dev.plumb.value.Bytes;
 import java.util.List;
 
 /**
- * A run whose former state a host has kept. The file "run" has its header, which an older plumb
- * reads too, and the file "owner" has the rest.
+ * A run whose former state a host has kept. The file "run" has its header, and the file "owner" its
+ * details.
  *
  * @param kind apply, prune or undo; empty for a run of an older plumb, which lacks inventory and
  *     variables

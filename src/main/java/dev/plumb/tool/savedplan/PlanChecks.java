@@ -5,24 +5,17 @@ import dev.plumb.project.playbook.Playbook;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/**
- * The silent checks of one plan.
- *
- * @param version of the plumb that saves, or has saved, the plan
- */
+/** The silent checks of one plan. */
 record PlanChecks(
     PlanRunner runner,
     List<Playbook> playbooks,
     Supplier<LiveInventory> inventory,
     PlanKey key,
-    String version,
-    Optional<PlanValues> values,
-    MaskedNames names) {
+    PlanValues values) {
 
   /** The finest step of a clock that a command commonly prints. */
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -34,7 +27,7 @@ record PlanChecks(
 
   /** Returns a recorder that has the inputs, and awaits its check. */
   PlanRecorder recorder(LiveInventory hosts, boolean makesAssumptions) {
-    PlanRecorder recorder = new PlanRecorder(key, version, values, names, makesAssumptions);
+    PlanRecorder recorder = new PlanRecorder(key, values, makesAssumptions);
     recorder.addInputs(playbooks, hosts.current(), runner.options());
     return recorder;
   }
@@ -54,8 +47,7 @@ record PlanChecks(
 
   /** Returns checks with the present time in place of the plan's. */
   PlanChecks atPresent() {
-    return new PlanChecks(
-        runner, playbooks, inventory, key, version, values.map(PlanValues::atPresent), names);
+    return new PlanChecks(runner, playbooks, inventory, key, values.atPresent());
   }
 
   /** Repeats a check, and returns the names of the tasks that get other arguments. */

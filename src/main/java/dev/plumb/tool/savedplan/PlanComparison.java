@@ -1,10 +1,6 @@
 package dev.plumb.tool.savedplan;
 
-import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.TaskResult;
-import dev.plumb.process.ExitStatus;
-import dev.plumb.process.RefusedException;
 import dev.plumb.project.inventory.LiveInventory;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +17,7 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
   PlanRecorder checkAtPresent() {
     LiveInventory hosts = checks.inventory().get();
     PlanRecorder present = checks.atPresent().recorder(hosts, false);
-    requireSameInputs(present, hosts);
+    requireSameInputs(present);
     checks.run(hosts, present);
     return present;
   }
@@ -50,7 +46,7 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
     shown.add(plan);
     List<String> others = previews.stream().flatMap(shown::others).toList();
     if (!others.isEmpty()) {
-      throw PlanRefusals.outdated(others, List.of());
+      throw PlanRefusals.outdated(plan, others, List.of());
     }
   }
 
@@ -58,42 +54,26 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
   PlanRecorder check(boolean makesAssumptions) {
     LiveInventory hosts = checks.inventory().get();
     PlanRecorder now = checks.recorder(hosts, makesAssumptions);
-    Map<String, String> planned = requireSameInputs(now, hosts);
+    requireSameInputs(now);
     checks.run(hosts, now);
-    Map<String, String> current = now.digests();
-    TreeSet<String> names = new TreeSet<>(plan.digests().keySet());
-    names.addAll(current.keySet());
-    if (!plan.isOfThisVersion()) {
-      Set<String> housekeeping = PlanOfOtherVersion.housekeeping(plan);
-      names.removeIf(
-          name ->
-              !current.containsKey(name)
-                  && housekeeping.contains(name.replaceFirst(", run \\d+$", "")));
-      // Only a copy whose lines a version shows has a digest.
-      names.removeIf(name -> name.startsWith(PlanInputs.COPY) && !current.containsKey(name));
-      names.removeAll(new OtherCertainty(plan, now).reconcile());
-      names.removeAll(sameButForCommands(now));
-    }
+    Map<String, String> planned = plan.digests();
     Map<String, String> found = now.digests();
+    Set<String> names = new TreeSet<>(planned.keySet());
+    names.addAll(found.keySet());
     names.removeIf(name -> Objects.equals(planned.get(name), found.get(name)));
     if (!names.isEmpty() && !haveVaryingArguments(names, now, makesAssumptions)) {
-      throw PlanRefusals.outdated(differences(planned, found, names), now.failures());
+      throw PlanRefusals.outdated(plan, differences(planned, found, names), now.failures());
     }
     return now;
   }
 
-  /**
-   * Compares what is known before a check, and returns the plan's digests as this version has them.
-   */
-  Map<String, String> requireSameInputs(PlanRecorder now, LiveInventory hosts) {
-    Map<String, String> planned =
-        now.inputs().comparable(plan, hosts.current(), checks.runner().options());
+  /** Compares what is known before a check. */
+  void requireSameInputs(PlanRecorder now) {
     Map<String, String> found = now.digests();
-    List<String> differences = differences(planned, found, found.keySet());
+    List<String> differences = differences(plan.digests(), found, found.keySet());
     if (!differences.isEmpty()) {
-      throw PlanRefusals.outdated(differences, List.of());
+      throw PlanRefusals.outdated(plan, differences, List.of());
     }
-    return planned;
   }
 
   /** Returns whether all differences are of tasks that differ between any two checks. */
@@ -118,42 +98,6 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
     }
     now.permitAnyArguments(tasks);
     return true;
-  }
-
-  /** Returns the tasks that make the changes of a plan of another version with other commands. */
-  private Set<String> sameButForCommands(PlanRecorder now) {
-    PlanOfOtherVersion other = new PlanOfOtherVersion(plan, now);
-    Set<String> same = new TreeSet<>();
-    List<String> unproven = new ArrayList<>();
-    now.digests()
-        .forEach(
-            (name, digest) -> {
-              if (!digest.equals(plan.digests().get(name))) {
-                switch (other.judge(name)) {
-                  case SAME -> same.add(name);
-                  case UNPROVEN -> unproven.add(name);
-                  case DIFFERENT -> {}
-                }
-              }
-            });
-    if (!unproven.isEmpty()) {
-      String summary = "Arguments not in the plan";
-      String detail =
-          "These tasks report the planned changes, but they use values that can have changed, such as results or env(). A plan of plumb %s cannot show that they are the same:\n%s"
-              .formatted(plan.version(), PlanRefusals.list(unproven));
-      if (permission != Permission.UNKNOWN) {
-        throw new RefusedException(
-            ExitStatus.REFUSED,
-            summary,
-            detail + "Make a new plan or, to run them nevertheless:\n    --allow-unknown");
-      }
-      checks
-          .runner()
-          .environment()
-          .printProblems(List.of(Diagnostic.warning(summary, Place.NONE, detail.strip())));
-      same.addAll(unproven);
-    }
-    return same;
   }
 
   private static List<String> differences(

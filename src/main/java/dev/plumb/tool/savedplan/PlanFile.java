@@ -5,13 +5,16 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.TextDecoder;
+import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.TaskResult;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.RefusedException;
+import dev.plumb.report.RecordedEvents;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Sha256;
 import dev.plumb.value.Value;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A saved plan: a line with its digests, the events of the check as in the JSONL report, and a line
@@ -224,6 +228,14 @@ record PlanFile(
                 values,
                 Optional.empty(),
                 events));
+  }
+
+  List<TaskResult> results() {
+    return RecordedEvents.read(events).stream()
+        .flatMap(
+            event ->
+                event instanceof Event.TaskEnded ended ? Stream.of(ended.result()) : Stream.empty())
+        .toList();
   }
 
   /** Returns the names of the results that are unknown. */

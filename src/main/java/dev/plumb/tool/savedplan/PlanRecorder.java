@@ -41,12 +41,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
    *
    * @param declaration the digest of the arguments, user, delegate and environment, if known
    */
-  record Result(
-      TaskInstance instance,
-      TaskResult reported,
-      List<Change> changes,
-      Optional<String> declaration,
-      boolean isSumOfLoop) {
+  record Result(TaskInstance instance, TaskResult reported, Optional<String> declaration) {
 
     Task task() {
       return instance.task();
@@ -54,12 +49,10 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   }
 
   private final PlanInputs inputs;
-  private final Optional<PlanValues> values;
-  private final MaskedNames maskedNames;
+  private final PlanValues values;
   private final boolean makesAssumptions;
-  private final boolean showsCredentials;
   private final Map<String, Result> results = new LinkedHashMap<>();
-  private final UnrecordedValues unrecorded = new UnrecordedValues();
+  private final TimeConditions conditions = new TimeConditions();
   private final TreeMap<String, String> digests = new TreeMap<>();
   private final Map<PlannedCalls.Key, PlannedCalls> tasks = new HashMap<>();
   private final Set<Task> ran = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -68,8 +61,10 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   /** The tasks of calls with an unknown condition, by a digest of their host and arguments. */
   private final Map<String, String> conditionalCalls = new HashMap<>();
 
-  /** The results by a digest of their host and change, which another plan can have too. */
-  private final Map<String, Result> changeDigests = new HashMap<>();
+  /**
+   * The names of the results by a digest of their host and change, which another plan can have too.
+   */
+  private final Map<String, String> changeDigests = new HashMap<>();
 
   /** The hosts and tasks whose next result is of a call that only reads. */
   private final Set<List<Object>> reading = new HashSet<>();
@@ -87,26 +82,12 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   private volatile boolean hasMetAssumption;
 
   /**
-   * @param version of the plumb that saves, or has saved, the plan
-   * @param values empty for a plan of a version that kept none
    * @param makesAssumptions whether the check makes each {@link Assumption}, or none
    */
-  PlanRecorder(
-      PlanKey key,
-      String version,
-      Optional<PlanValues> values,
-      MaskedNames maskedNames,
-      boolean makesAssumptions) {
-    this.maskedNames = maskedNames;
+  PlanRecorder(PlanKey key, PlanValues values, boolean makesAssumptions) {
     this.values = values;
     this.makesAssumptions = makesAssumptions;
-    this.showsCredentials = version.matches("0\\.[1-5]\\..*");
-    this.inputs = new PlanInputs(key, version);
-  }
-
-  @Override
-  public boolean expectsCredentials() {
-    return showsCredentials;
+    this.inputs = new PlanInputs(key);
   }
 
   @Override
@@ -124,7 +105,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     return Duration.ofNanos(System.nanoTime() - began);
   }
 
-  Optional<PlanValues> values() {
+  PlanValues values() {
     return values;
   }
 
@@ -141,10 +122,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   @Override
   public synchronized void showsCopy(HostName host, String path, List<Bytes> texts) {
-    // The versions that kept no values showed no such lines.
-    if (values.isPresent()) {
-      inputs.copy(host, path, texts);
-    }
+    inputs.copy(host, path, texts);
   }
 
   @Override
@@ -173,9 +151,9 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   /** Records what is known before the run. */
   synchronized void addInputs(List<Playbook> playbooks, Inventory inventory, RunOptions options) {
     inputs.add(playbooks, inventory, options);
-    unrecorded.add(options.extraVars());
-    inventory.vars().values().forEach(unrecorded::add);
-    playbooks.forEach(playbook -> playbook.plays().forEach(unrecorded::add));
+    conditions.add(options.extraVars());
+    inventory.vars().values().forEach(conditions::add);
+    playbooks.forEach(playbook -> playbook.plays().forEach(conditions::add));
   }
 
   PlanInputs inputs() {
@@ -199,15 +177,14 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   @Override
   public synchronized void ended(
       TaskInstance instance,
-      TaskResult found,
+      TaskResult result,
       List<Change> changes,
       Optional<List<Object>> declaration) {
     Task task = instance.task();
-    TaskResult result = found.named(maskedNames.inPlan(found.place(), found.task()));
     boolean onlyReads = reading.remove(List.of(result.host(), instance));
     // A result with a cause is not known, also if it is reported as skipped.
     if (declaration.map(all -> !all.isEmpty()).orElse(result.cause().isEmpty())) {
-      values.ifPresent(kept -> kept.uses().addKnown(instance));
+      values.uses().addKnown(instance);
     }
     inputs.source(result.place());
     ran.add(task);
@@ -256,8 +233,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
             : Housekeeping.without(changes);
     digests.put(unique, result.status() + " " + digest(List.of(certain, declared)));
     boolean isSumOfLoop = declaration.filter(List::isEmpty).isPresent();
-    Result recorded = new Result(instance, result, changes, declared, isSumOfLoop);
-    results.put(unique, recorded);
+    results.put(unique, new Result(instance, result, declared));
     hasUnknown |= result.status() == Status.UNKNOWN;
     if (!isSumOfLoop && !result.printsMessage() && !onlyReads) {
       // Steps say all that happens, so a list of packages may have grown by another plan's.
@@ -265,22 +241,15 @@ final class PlanRecorder implements PlanGuard, InputObserver {
       Optional<List<Object>> context =
           declaration.map(all -> hasSteps ? all.subList(1, all.size()) : all);
       changeDigests.put(
-          "change " + digest(List.of(result.host(), result.task(), certain, context)), recorded);
+          "change " + digest(List.of(result.host(), result.task(), certain, context)), name);
     }
   }
 
   /** Returns the tasks that may change a host, by the digests of what a reviewer approves. */
   synchronized Map<String, String> approvals() {
     Map<String, String> all = new TreeMap<>(conditionalCalls);
-    changeDigests.forEach((digest, result) -> all.put(digest, name(result.reported())));
+    all.putAll(changeDigests);
     return all;
-  }
-
-  /**
-   * Returns the result of one of the {@link #approvals}; a call with an unknown condition has none.
-   */
-  synchronized Optional<Result> resultOf(String approval) {
-    return Optional.ofNullable(changeDigests.get(approval));
   }
 
   @Override
@@ -297,18 +266,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     return "the task \"%s\" on %s".formatted(result.task(), result.host());
   }
 
-  /** Lets the task of a result change its host only with these digests of arguments. */
-  synchronized void permitOnly(Result result, Set<String> declarations) {
-    PlannedCalls calls = new PlannedCalls();
-    calls.planned.addAll(declarations);
-    tasks.put(PlannedCalls.Key.of(result.reported().host(), result.instance()), calls);
-  }
-
-  /** Sets whether tasks that the check did not reach may change their hosts. */
-  synchronized void permitUnreached(boolean permitted) {
-    hasUnknown = permitted;
-  }
-
+  /** Returns whether tasks that the check did not reach may change their hosts. */
   synchronized boolean permitsUnreached() {
     return hasUnknown;
   }
@@ -342,8 +300,8 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   /** Returns whether a condition or an assertion may depend on the time. */
   synchronized boolean decidesByTime() {
-    ran.forEach(unrecorded::add);
-    return ran.stream().anyMatch(unrecorded::decidesByTime);
+    ran.forEach(conditions::add);
+    return ran.stream().anyMatch(conditions::decidesByTime);
   }
 
   /** Returns the tasks that may change a host, and that another check skips or does not reach. */
@@ -371,19 +329,12 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     return new LinkedHashMap<>(results);
   }
 
-  /** Returns the digests of the arguments alone, which do not depend on the version of plumb. */
+  /** Returns the digests of the arguments alone, and the {@link #approvals}. */
   synchronized Map<String, String> declarations() {
     Map<String, String> declarations = approvals();
     results.forEach(
         (name, result) -> result.declaration().ifPresent(digest -> declarations.put(name, digest)));
     return declarations;
-  }
-
-  /** Returns whether the arguments of a task can differ while all other digests are the same. */
-  synchronized boolean hasUnrecordedArguments(Task task) {
-    ran.forEach(unrecorded::add);
-    ran.clear();
-    return unrecorded.areUsedBy(task);
   }
 
   /** Returns the digests by what they are of. Of results only those that are not ok. */
@@ -408,9 +359,8 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   }
 
   @Override
-  public synchronized void mayCall(HostName host, String name, ModuleCall<?, ?> call) {
-    String task = maskedNames.inPlan(call.instance().task().location().place(), name);
-    values.ifPresent(kept -> kept.uses().addKnown(call.instance()));
+  public synchronized void mayCall(HostName host, String task, ModuleCall<?, ?> call) {
+    values.uses().addKnown(call.instance());
     conditionalCalls.put(
         "if reached " + digest(List.of(host, task, call.declaration())),
         "the task \"%s\" on %s".formatted(task, host));

@@ -2,6 +2,7 @@ package dev.plumb.tool.savedplan;
 
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.RefusedException;
 import dev.plumb.value.Credentials;
 import java.util.Collection;
@@ -43,24 +44,35 @@ final class PlanRefusals {
         + list(tasks);
   }
 
-  static RefusedException unreviewed(List<String> tasks) {
+  /**
+   * @param otherVersions those of the reviewed plans, without this one
+   */
+  static RefusedException unreviewed(List<String> tasks, Collection<String> otherVersions) {
     return refusal(
         "Changes not reviewed",
         "No reviewed plan has the changes of these tasks:\n"
             + list(tasks)
+            + (otherVersions.isEmpty()
+                ? ""
+                : "A plan of plumb %s counts only where this version runs the same commands. Plan again to have them reviewed.\n"
+                    .formatted(String.join(" or ", otherVersions)))
             + "Read this plan, and apply it without --reviewed.");
   }
 
   /**
    * @param failures those of the check, which would keep a new plan from being saved
    */
-  static RefusedException outdated(List<String> differences, List<TaskResult> failures) {
+  static RefusedException outdated(
+      PlanFile plan, List<String> differences, List<TaskResult> failures) {
     return refusal(
         "Plan outdated",
-        "Since the plan was made, these have changed:\n"
+        (plan.isOfThisVersion()
+                ? "Since the plan was made, these have changed:\n"
+                : "plumb %s made the plan, and this is plumb %s. These have changed since, or differ between the versions:\n"
+                    .formatted(plan.version(), ProcessEnvironment.version()))
             + list(differences)
             + (failures.isEmpty()
-                ? "Make a new plan."
+                ? plan.isOfThisVersion() ? "Make a new plan." : "Plan again with this version."
                 : "The check now fails:\n"
                     + list(failures.stream().map(PlanRefusals::describe).toList())
                     + "\"plumb check\" shows why. Remove the cause, and apply the plan again."));

@@ -17,7 +17,6 @@ import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,15 +56,7 @@ public record PlannedRun(
     refuseSecrets(use);
     PlanKey key = PlanKey.findOrCreate(environment);
     PlanValues values = PlanValues.fresh(key);
-    PlanChecks checks =
-        new PlanChecks(
-            runner,
-            playbooks,
-            inventory,
-            key,
-            ProcessEnvironment.version(),
-            Optional.of(values),
-            MaskedNames.NONE);
+    PlanChecks checks = new PlanChecks(runner, playbooks, inventory, key, values);
     ByteArrayOutputStream events = new ByteArrayOutputStream();
     LiveInventory hosts = inventory.get();
     PlanRecorder recorder = checks.recorder(hosts, false);
@@ -174,29 +165,27 @@ public record PlannedRun(
             playbooks,
             inventory,
             key,
-            plan.version(),
-            plan.values().map(stored -> PlanValues.read(stored, key)),
-            MaskedNames.of(plan));
+            plan.values()
+                .map(stored -> PlanValues.read(stored, key))
+                .orElseGet(() -> PlanValues.fresh(key)));
     PlanComparison comparison = new PlanComparison(checks, plan, permission);
 
     // The plan's time is needed only if the present one gives another plan.
-    Optional<PlanRecorder> present = plan.values().map(_ -> comparison.checkAtPresent());
-    // The versions that kept no values made all assumptions.
-    PlanRecorder now =
-        present
-            .filter(comparison::isEqual)
-            .orElseGet(() -> comparison.check(plan.values().isEmpty()));
+    PlanRecorder present = comparison.checkAtPresent();
+    PlanRecorder now = comparison.isEqual(present) ? present : comparison.check(false);
     comparison.requireSameReleases(now);
     Optional<PlanRecorder> assuming =
         plan.withAssumptions()
             .map(other -> new PlanComparison(checks, other, permission).check(true));
-    present.filter(check -> !check.equals(now)).ifPresent(check -> requireSuitableTime(now, check));
-    Optional<ReviewedPlans> reviewed =
-        use.reviewed().map(directory -> new ReviewedPlans(directory, environment));
-    PlanRecorder permitted = permitted(plan, now, assuming, permission, reviewed);
+    if (!present.equals(now)) {
+      requireSuitableTime(now, present);
+    }
+    use.reviewed()
+        .ifPresent(directory -> new ReviewedPlans(directory, environment).requireAll(now));
+    PlanRecorder permitted = permitted(plan, now, assuming, permission);
     // The check may have changed its inventory, and somebody its files.
     LiveInventory unchanged = inventory.get();
-    comparison.requireSameInputs(checks.recorder(unchanged, false), unchanged);
+    comparison.requireSameInputs(checks.recorder(unchanged, false));
     PlanPermissions permissions = new PlanPermissions(permitted, permission);
     if (runner.options().mode() != Mode.APPLY) {
       return runner.run(playbooks, unchanged, permissions.hooks());
@@ -225,32 +214,17 @@ public record PlannedRun(
   }
 
   /**
-   * Returns the check that the apply is held to. If the options or the reviews of an older version
-   * do not cover what the plan leaves unknown, it is the one with assumptions: as long as they
-   * hold, nothing else happens.
+   * Returns the check that the apply is held to. If the options do not cover what the plan leaves
+   * unknown, it is the one with assumptions: as long as they hold, nothing else happens.
    */
   private static PlanRecorder permitted(
-      PlanFile plan,
-      PlanRecorder now,
-      Optional<PlanRecorder> assuming,
-      Permission permission,
-      Optional<ReviewedPlans> reviewed) {
-    List<String> unreviewed = reviewed.map(plans -> plans.lacking(now)).orElse(List.of());
-    Optional<RefusedException> refusal =
-        unreviewed.isEmpty()
-            ? refusal(plan, now, permission)
-            : Optional.of(PlanRefusals.unreviewed(unreviewed));
+      PlanFile plan, PlanRecorder now, Optional<PlanRecorder> assuming, Permission permission) {
+    Optional<RefusedException> refusal = refusal(plan, now, permission);
     if (refusal.isEmpty()) {
       return now;
     }
     return assuming
         .filter(_ -> !now.refutesAssumptions())
-        .filter(
-            check ->
-                unreviewed.isEmpty()
-                    || reviewed
-                        .filter(plans -> plans.makeAssumptions() && plans.lacking(check).isEmpty())
-                        .isPresent())
         .filter(check -> refusal(plan.withAssumptions().orElseThrow(), check, permission).isEmpty())
         .orElseThrow(refusal::get);
   }
@@ -260,11 +234,7 @@ public record PlannedRun(
     if (permission == Permission.STRICT && !plan.unknown().isEmpty()) {
       return Optional.of(PlanRefusals.unknown(plan.unknown()));
     }
-    List<String> undeclared =
-        new ArrayList<>(permission == Permission.DECLARED ? now.undeclared(plan) : List.of());
-    if (!undeclared.isEmpty() && !plan.isOfThisVersion()) {
-      undeclared.removeAll(PlanOfOtherVersion.skippedTasks(plan));
-    }
+    List<String> undeclared = permission == Permission.DECLARED ? now.undeclared(plan) : List.of();
     return undeclared.isEmpty()
         ? Optional.empty()
         : Optional.of(PlanRefusals.undeclared(undeclared));

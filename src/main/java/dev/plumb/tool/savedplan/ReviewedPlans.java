@@ -9,12 +9,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The plans that people have read, such as those of merged pull requests. */
@@ -22,7 +22,7 @@ final class ReviewedPlans {
 
   private final Set<String> approved = new HashSet<>();
   private final ShownReleases releases = new ShownReleases();
-  private final List<PlanFile> ofOtherVersions = new ArrayList<>();
+  private final Set<String> otherVersions = new TreeSet<>();
 
   /** Reads the plans below a directory. */
   ReviewedPlans(Path directory, ProcessEnvironment environment) {
@@ -34,7 +34,7 @@ final class ReviewedPlans {
         approved.addAll(plan.declarations().keySet());
         releases.add(plan);
         if (!plan.isOfThisVersion()) {
-          ofOtherVersions.add(plan);
+          otherVersions.add(plan.version());
         }
       } catch (RefusedException | BadInputException e) {
         String why =
@@ -52,15 +52,10 @@ final class ReviewedPlans {
     }
   }
 
-  /** Returns the tasks of a check whose changes no plan has. */
-  List<String> lacking(PlanRecorder now) {
+  /** Refuses a check with changes that no plan has. */
+  void requireAll(PlanRecorder now) {
     Map<String, String> open = now.approvals();
     open.keySet().removeAll(approved);
-    // Their digests cover the commands and the words of their version.
-    for (PlanFile plan : ofOtherVersions) {
-      PlanOfOtherVersion other = new PlanOfOtherVersion(plan, now);
-      open.keySet().removeIf(digest -> now.resultOf(digest).filter(other::shows).isPresent());
-    }
     Stream<String> moved =
         now.results().values().stream()
             .map(PlanRecorder.Result::reported)
@@ -68,12 +63,11 @@ final class ReviewedPlans {
                 each ->
                     ShownReleases.previews(each) && !open.containsValue(PlanRecorder.name(each)))
             .flatMap(releases::others);
-    return Stream.concat(open.values().stream(), moved).distinct().sorted().toList();
-  }
-
-  /** Returns whether one is of a version whose plans made all assumptions. */
-  boolean makeAssumptions() {
-    return ofOtherVersions.stream().anyMatch(plan -> plan.values().isEmpty());
+    List<String> lacking =
+        Stream.concat(open.values().stream(), moved).distinct().sorted().toList();
+    if (!lacking.isEmpty()) {
+      throw PlanRefusals.unreviewed(lacking, otherVersions);
+    }
   }
 
   private static List<Path> files(Path directory) {

@@ -23,15 +23,12 @@ final class ShownReleases {
   /** By the name of a result and the property. */
   private final Map<List<String>, Set<String>> shown = new HashMap<>();
 
-  /** The results of this version. Another one may not have previewed a commit. */
-  private final Set<String> complete = new HashSet<>();
+  private final Set<String> names = new HashSet<>();
 
   void add(PlanFile plan) {
-    for (TaskResult row : PlanOfOtherVersion.rows(plan).toList()) {
+    for (TaskResult row : plan.results()) {
       String name = PlanRecorder.name(row);
-      if (plan.isOfThisVersion()) {
-        complete.add(name);
-      }
+      names.add(name);
       releases(row)
           .forEach(
               each ->
@@ -54,7 +51,7 @@ final class ShownReleases {
             each -> {
               Set<String> planned = shown.get(List.of(name, each.property()));
               return planned == null
-                  ? each.property().equals(COMMIT) && complete.contains(name)
+                  ? each.property().equals(COMMIT) && names.contains(name)
                   : !planned.contains(each.after());
             })
         .map(each -> "%s: now %s %s".formatted(name, each.property(), each.after()));

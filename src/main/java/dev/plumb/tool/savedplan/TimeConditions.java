@@ -1,7 +1,6 @@
 package dev.plumb.tool.savedplan;
 
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.project.playbook.Inherited;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Value;
@@ -17,22 +16,16 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds the tasks whose arguments can differ although all inputs of a plan are the same: those that
- * use a result, a prompt, the time, or the environment of the control machine.
+ * Finds the tasks whose conditions can depend on the time.
  *
  * <p>It follows every word of a template to every variable of that name, so it errs towards yes.
  */
-final class UnrecordedValues {
+final class TimeConditions {
 
-  private static final Pattern SOURCE =
-      Pattern.compile(
-          "\\b(env|file|fileglob|first_found|lookup|now|password|pipe|q|query|template|varnames)\\s*\\("
-              + "|\\b(expanduser|random|realpath|shuffle|strftime|\\w*date_time)\\b|\\.now\\b|\\bvars\\s*\\[");
   private static final Pattern TIME = Pattern.compile("\\b(now|strftime|pipe|\\w*date_time)\\b");
   private static final Pattern WORD = Pattern.compile("\\w+");
 
   private final Map<String, Set<String>> templatesByVariable = new HashMap<>();
-  private final Set<String> unrecordedVariables = new HashSet<>();
 
   void add(Map<String, Value> variables) {
     variables.forEach(
@@ -44,30 +37,15 @@ final class UnrecordedValues {
 
   void add(Play play) {
     List.of(play.vars(), play.roleDefaults(), play.roleVars()).forEach(vars -> add(vars.map()));
-    play.prompts().forEach(prompt -> unrecordedVariables.add(prompt.name()));
   }
 
   void add(Task task) {
-    unrecordedVariables.addAll(task.registeredNames());
     add(task.inherited().vars().map());
     add(task.inherited().params().map());
     for (String name : task.variablesSet()) {
       add(Map.of(name, task.args()));
       task.loop().ifPresent(loop -> add(Map.of(name, loop.over())));
     }
-  }
-
-  /** Returns whether the arguments, the user, the delegate or the environment can use one. */
-  boolean areUsedBy(Task task) {
-    Inherited keywords = task.inherited();
-    List<Value> values = new ArrayList<>(List.of(task.args(), keywords.moduleDefaults()));
-    values.addAll(keywords.environment());
-    task.loop().ifPresent(loop -> values.add(loop.over()));
-    keywords.become().become().ifPresent(values::add);
-    keywords.become().user().ifPresent(values::add);
-    keywords.options().delegateTo().ifPresent(values::add);
-
-    return reach(templates(values), SOURCE, unrecordedVariables);
   }
 
   /** Returns whether a condition of a task, or an assertion, can use the time. */
@@ -77,22 +55,18 @@ final class UnrecordedValues {
     if (task.has(ModuleTrait.TAKES_EXPRESSIONS)) {
       task.args().forEachScalar(conditions::add);
     }
-    return reach(conditions.stream().map(Value::toString).toList(), TIME, Set.of());
+    return reachTime(conditions.stream().map(Value::toString).toList());
   }
 
-  /** Returns whether texts lead to one that has a pattern, or to one of some variables. */
-  private boolean reach(List<String> texts, Pattern source, Set<String> variables) {
+  private boolean reachTime(List<String> texts) {
     Deque<String> open = new ArrayDeque<>(texts);
     Set<String> followed = new HashSet<>();
     while (!open.isEmpty()) {
       String template = open.pop();
-      if (source.matcher(template).find()) {
+      if (TIME.matcher(template).find()) {
         return true;
       }
       for (String word : WORD.matcher(template).results().map(MatchResult::group).toList()) {
-        if (variables.contains(word)) {
-          return true;
-        }
         if (followed.add(word)) {
           open.addAll(templatesByVariable.getOrDefault(word, Set.of()));
         }
