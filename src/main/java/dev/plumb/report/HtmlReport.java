@@ -157,7 +157,9 @@ public final class HtmlReport extends FileReport {
     Instant start = run.started().startedAt().truncatedTo(ChronoUnit.SECONDS);
     about.add(start.toString().replace("T", " ").replace("Z", " UTC"));
     about.add(TextStyle.seconds(ended.duration()) + " s");
-    about.add("by " + startedBy);
+    if (!startedBy.isEmpty()) {
+      about.add("by " + startedBy);
+    }
     about.add("exit status " + exitStatus.applyAsInt(ended));
     about.add("run " + run.started().id());
     addHosts(about, "undone: ", undone(ended, true));

@@ -64,6 +64,16 @@ public final class RecordedEvents {
         .toList();
   }
 
+  /** Returns the version of plumb that has written the lines. */
+  public static String version(List<String> lines) {
+    return lines.stream()
+        .flatMap(line -> JsonReader.readObject(line).stream())
+        .flatMap(fields -> fields.get("plumb").stream())
+        .map(Value::toString)
+        .findFirst()
+        .orElse("");
+  }
+
   /** Returns the events without their times. */
   public static List<Event> events(List<Timed> timeline) {
     return timeline.stream().map(Timed::event).toList();

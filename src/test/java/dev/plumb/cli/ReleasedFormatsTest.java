@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.Needs;
+import dev.plumb.process.ProcessEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a released plumb stored opens; what a newer one stored, or what is cut, is refused. */
@@ -41,45 +47,65 @@ class ReleasedFormatsTest {
     return Files.readString(SAMPLES.resolve(name));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/"})
-  void verifiesAndComparesAPlan(String release) throws IOException {
-    Project project = project();
-
-    assertThat(
-            project.plumb(
-                "apply", "--check", "--plan", project.write("p", sample(release + "site.plan"))))
-        .as(project::output)
-        .isEqualTo(2);
-    assertThat(project.output()).contains("a directory", "a file", "a command");
+  static List<String> plans() throws IOException {
+    try (Stream<Path> files = Files.walk(SAMPLES)) {
+      return files
+          .map(file -> SAMPLES.relativize(file).toString())
+          .filter(name -> name.endsWith(".plan"))
+          .sorted()
+          .toList();
+    }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/"})
-  void comparesAPlanOfAnsibleContent(String release) throws IOException {
+  @MethodSource("plans")
+  void verifiesAndShowsAWholePlan(String name) throws IOException {
     Project project = project();
-    String plan = project.write("p", sample(release + "ansible.plan"));
+
+    assertThat(project.plumb("plan", "show", project.write("p", sample(name)), "--format", "jsonl"))
+        .as(project::output)
+        .isZero();
+    assertThat(project.output()).doesNotContain("Plan not verified");
+    assertThat(results(project.output())).isNotEmpty().isEqualTo(results(sample(name)));
+  }
+
+  /** Returns the status of each result, with the properties that it changes. */
+  private static List<List<String>> results(String events) {
+    Pattern field = Pattern.compile("\"(status|property)\":\"[^\"]*\"");
+    return events
+        .lines()
+        .filter(line -> line.contains("\"task_ended\""))
+        .map(line -> field.matcher(line).results().map(MatchResult::group).toList())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.7.0/site.plan, a directory", "0.7.0/ansible.plan, a greeting"})
+  void acceptsAPlanWithEqualDigests(String name, String task) throws IOException {
+    Project project = project();
+    String plan = project.write("p", sample(name));
 
     assertThat(project.plumb("apply", "--check", "--allow-unknown", "--plan", plan))
         .as(project::output)
         .isEqualTo(2);
-    assertThat(project.output()).contains("a greeting");
+    assertThat(project.output()).contains(task);
   }
 
-  @Test
-  void comparesAPlanThatShowsCredentials() throws IOException {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"site", "0.2.0/ansible", "0.4.0/ansible", "0.5.0/site", "0.5.0/credentials"})
+  void refusesAPlanWithOtherDigests(String name) throws IOException {
     Project project = project();
-    String plan = project.write("p", sample("0.5.0/credentials.plan"));
+    String plan = project.write("p", sample(name + ".plan"));
     project.variables.putAll(Map.of("SAMPLE_TOKEN", "hush-one", "OTHER_TOKEN", "hush-two"));
 
-    assertThat(project.plumb("apply", "--check", "--allow-declared", "--plan", plan))
+    assertThat(project.plumb("apply", "--check", "--allow-unknown", "--plan", plan))
         .as(project::output)
-        .isEqualTo(2);
-    assertThat(project.output()).contains("a job").doesNotContain("hush");
-
-    project.variables.put("OTHER_TOKEN", "hush-three");
-    assertThat(project.plumb("apply", "--check", "--allow-declared", "--plan", plan)).isEqualTo(6);
-    assertThat(project.output()).contains("Plan outdated").doesNotContain("hush");
+        .isEqualTo(6);
+    assertThat(project.output())
+        .containsPattern("plumb 0\\.\\d\\.0 made the plan")
+        .contains("Plan again")
+        .doesNotContain("hush");
   }
 
   @Test
@@ -129,6 +155,37 @@ class ReleasedFormatsTest {
                 .filter(line -> line.contains("\"task_ended\""))
                 .count());
     assertThat(project.output()).contains("a directory", "\"run_ended\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"json", "jsonl", "html", "sarif"})
+  void namesTheVersionThatMadeARunOrAPlan(String format) throws IOException {
+    Project project = project();
+    project.write(".plumb/runs/" + RUN + "/events.jsonl", sample("0.6.0/run.jsonl"));
+    String plan = project.write("p", sample("0.6.0/site.plan"));
+
+    for (List<String> stored : List.of(List.of("runs", RUN), List.of("plan", plan))) {
+      assertThat(
+              project.plumb(
+                  stored.get(0),
+                  "show",
+                  stored.get(1),
+                  "--report",
+                  format + "=" + project.path("report")))
+          .isZero();
+      assertThat(Files.readString(project.file("report")))
+          .contains("0.6.0")
+          .doesNotContain(ProcessEnvironment.version(), ProcessEnvironment.description());
+    }
+  }
+
+  @Test
+  void namesWhoStartedARun() throws IOException {
+    Project project = project();
+    project.write(".plumb/runs/" + RUN + "/events.jsonl", sample("0.7.0/run.jsonl"));
+
+    assertThat(project.plumb("runs", "show", RUN, "--format", "html")).isZero();
+    assertThat(project.output()).contains("by root@sample");
   }
 
   @Test

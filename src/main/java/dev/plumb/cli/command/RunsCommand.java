@@ -86,11 +86,11 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     if (words.isEmpty()) {
       list(history, ids, options.all(), environment);
     } else if (verb.equals("show") && words.size() == 2) {
-      PastRun.report(read.apply(words.get(1)).timeline(), options.reporting(), environment);
+      PastRun.report(read.apply(words.get(1)), options.reporting(), environment);
     } else if (verb.equals("diff") && words.size() == 3) {
       diff(read.apply(words.get(1)), read.apply(words.get(2)), environment.out());
     } else if (words.size() == 1) {
-      PastRun.report(read.apply(verb).timeline(), options.reporting(), environment);
+      PastRun.report(read.apply(verb), options.reporting(), environment);
     } else {
       throw Flags.invalid("runs", "takes list, show ID, or diff ID ID");
     }

@@ -70,7 +70,12 @@ public final class AbortedRun {
     try {
       for (ReportFile file : ReportOptions.read(given, environment).files()) {
         if (FORMATS.contains(file.format())
-            && RunReports.report(file, _ -> status.number(), InstantSource.system(), environment)
+            && RunReports.report(
+                    file,
+                    _ -> status.number(),
+                    InstantSource.system(),
+                    RunAuthor.thisProcess(),
+                    environment)
                 instanceof FileReport report) {
           report.describe(
               new RunSubject(

@@ -12,6 +12,7 @@ import dev.plumb.report.EqualResults;
 import dev.plumb.report.RecordedEvents;
 import dev.plumb.report.ReviewOrder;
 import dev.plumb.report.terminal.HostLabel;
+import dev.plumb.tool.history.RecordedRun;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,14 +33,28 @@ public final class PastRun {
 
   /** Makes the requested reports of a run. */
   public static void report(
-      List<RecordedEvents.Timed> timeline, ReportOptions options, ProcessEnvironment environment) {
+      RecordedRun run, ReportOptions options, ProcessEnvironment environment) {
+    report(run.timeline(), new RunAuthor(run.version(), run::user), options, environment);
+  }
+
+  static void report(
+      List<RecordedEvents.Timed> timeline,
+      RunAuthor author,
+      ReportOptions options,
+      ProcessEnvironment environment) {
     List<Event> events = RecordedEvents.events(timeline);
     AtomicReference<Instant> time = new AtomicReference<>(Instant.EPOCH);
     boolean check =
         events.stream().anyMatch(event -> event instanceof Event.RunStarted run && run.isCheck());
     try (RunReports reports =
         RunReports.open(
-            options, check ? Mode.CHECK : Mode.APPLY, false, List.of(), time::get, environment)) {
+            options,
+            check ? Mode.CHECK : Mode.APPLY,
+            false,
+            List.of(),
+            time::get,
+            author,
+            environment)) {
       if (check) {
         EffectSummary effects = new EffectSummary();
         events.forEach(effects::accept);

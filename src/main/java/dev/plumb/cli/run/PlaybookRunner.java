@@ -208,6 +208,7 @@ public record PlaybookRunner(
             !confirmTasks,
             playbooks,
             InstantSource.system(),
+            RunAuthor.thisProcess(),
             environment)) {
       recorders.forEach(reports::add);
       reports.add(progress);

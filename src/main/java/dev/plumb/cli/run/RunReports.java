@@ -123,6 +123,7 @@ final class RunReports implements EventSink, AutoCloseable {
       boolean live,
       List<Playbook> playbooks,
       InstantSource clock,
+      RunAuthor author,
       ProcessEnvironment environment) {
     // Programs read a report on standard output, so nothing else may go there.
     boolean printed = options.files().stream().anyMatch(ReportFile::isPrinted);
@@ -151,7 +152,7 @@ final class RunReports implements EventSink, AutoCloseable {
             environment.err());
     for (ReportFile file : options.files()) {
       EventSink report =
-          report(file, ended -> ExitStatus.of(ended, mode).number(), clock, environment);
+          report(file, ended -> ExitStatus.of(ended, mode).number(), clock, author, environment);
       reports.add(report);
       if (report instanceof GraphReport graph) {
         reports.add(
@@ -169,18 +170,14 @@ final class RunReports implements EventSink, AutoCloseable {
       ReportFile report,
       ToIntFunction<Event.RunEnded> status,
       InstantSource clock,
+      RunAuthor author,
       ProcessEnvironment environment) {
     try {
       if (report.isPrinted() && report.format() == ReportFile.Format.JSONL) {
         return new JsonLinesReport(
-            environment.out(),
-            "-",
-            environment.redaction(),
-            ProcessEnvironment.version(),
-            status,
-            clock);
+            environment.out(), "-", environment.redaction(), author.version(), status, clock);
       }
-      EventSink opened = open(report.format(), report.path(), clock, environment, status);
+      EventSink opened = open(report.format(), report.path(), clock, author, environment, status);
       return report.isPrinted() && opened instanceof FileReport whole
           ? whole.printTo(
               report.format() == ReportFile.Format.GITHUB
@@ -196,17 +193,17 @@ final class RunReports implements EventSink, AutoCloseable {
       ReportFile.Format format,
       Path file,
       InstantSource clock,
+      RunAuthor author,
       ProcessEnvironment environment,
       ToIntFunction<Event.RunEnded> status) {
     Redaction redaction = environment.redaction();
-    String version = ProcessEnvironment.version();
+    String version = author.version();
     return switch (format) {
       case JSON -> new JsonReport(file, redaction, version, status);
       case JSONL -> new JsonLinesReport(file, redaction, version, status, clock);
       case JUNIT -> new JUnitReport(file, redaction);
       case MARKDOWN -> new MarkdownReport(file, redaction, markdownLimit(environment));
-      case HTML ->
-          new HtmlReport(file, redaction, version, ProcessEnvironment.description(), status);
+      case HTML -> new HtmlReport(file, redaction, version, author.startedBy().get(), status);
       case GITHUB -> new AnnotationReport(Style.GITHUB, file, redaction, version);
       case GITLAB -> new AnnotationReport(Style.GITLAB, file, redaction, version);
       case SARIF -> new AnnotationReport(Style.SARIF, file, redaction, version);

@@ -45,7 +45,9 @@ public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
   /** Prints a plan, also one that can no longer be applied. */
   public static int show(
       PlanUse.Show plan, ReportOptions reporting, ProcessEnvironment environment) {
-    PastRun.report(plan.events(environment), reporting, environment);
+    PlanUse.Show.Check check = plan.read(environment);
+    PastRun.report(
+        check.timeline(), new RunAuthor(check.version(), () -> ""), reporting, environment);
     return ExitStatus.DONE.number();
   }
 

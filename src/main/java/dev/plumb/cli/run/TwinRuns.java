@@ -284,7 +284,13 @@ public class TwinRuns implements TwinTrial.Runner {
       Instant began) {
     try (RunReports reports =
         RunReports.open(
-            options, Mode.APPLY, false, List.of(), InstantSource.system(), environment)) {
+            options,
+            Mode.APPLY,
+            false,
+            List.of(),
+            InstantSource.system(),
+            RunAuthor.thisProcess(),
+            environment)) {
       reports.describe(
           () ->
               new RunSubject(

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param command the command with the options that lead to the same run, without secrets
  * @param alive whether its process still runs
+ * @param version of the plumb that has made it
  * @param user who has started it, and on which machine; empty if an older plumb has recorded it
  * @param commit of an apply, with "+" behind it for local changes; empty if unknown
  */
@@ -21,6 +22,7 @@ public record RecordedRun(
     String id,
     List<String> command,
     boolean alive,
+    String version,
     String user,
     String commit,
     List<RecordedEvents.Timed> timeline) {

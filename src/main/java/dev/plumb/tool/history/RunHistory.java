@@ -165,6 +165,7 @@ public final class RunHistory {
             id,
             command,
             isAlive(first, events),
+            RecordedEvents.version(lines),
             first.get("user").map(Value::toString).orElse(""),
             first.get("commit").map(Value::toString).orElse(""),
             timeline));

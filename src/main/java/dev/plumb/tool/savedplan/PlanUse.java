@@ -19,9 +19,12 @@ public sealed interface PlanUse {
   /** Prints a plan. */
   record Show(Path file) implements PlanUse {
 
-    /** Returns the events of the check that made the plan. */
-    public List<RecordedEvents.Timed> events(ProcessEnvironment environment) {
-      return RecordedEvents.readTimed(PlanFile.read(file, environment).events());
+    /** The check that made a plan, and the version of plumb that ran it. */
+    public record Check(String version, List<RecordedEvents.Timed> timeline) {}
+
+    public Check read(ProcessEnvironment environment) {
+      PlanFile plan = PlanFile.read(file, environment);
+      return new Check(plan.version(), RecordedEvents.readTimed(plan.events()));
     }
   }
 
