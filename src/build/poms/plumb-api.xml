@@ -26,5 +26,17 @@
       <artifactId>java-diff-utils</artifactId>
       <version>${diffutils.version}</version>
     </dependency>
+    <!-- Behind dev.plumb.diagnostic.TextDecoder. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+    </dependency>
+    <!-- Behind dev.plumb.value.IpNetwork. -->
+    <dependency>
+      <groupId>com.github.seancfoley</groupId>
+      <artifactId>ipaddress</artifactId>
+      <version>${ipaddress.version}</version>
+    </dependency>
   </dependencies>
 </project>

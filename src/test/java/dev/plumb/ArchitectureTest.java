@@ -944,7 +944,15 @@ class ArchitectureTest {
       only("language.template").mayUse("freemarker..");
 
   @ArchTest
-  static final ArchRule onlyTheYamlReaderKnowsSnakeYaml = only("yaml").mayUse("org.yaml..");
+  static final ArchRule onlyTheReadersOfYamlAndTextKnowSnakeYaml =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("dev.plumb.yaml")
+          .and()
+          .doNotHaveSimpleName("TextDecoder")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.yaml..");
 
   @ArchTest
   static final ArchRule onlyTheCommandLineKnowsPicocli = only("cli..").mayUse("picocli..");

@@ -1,5 +1,6 @@
 package dev.plumb.diagnostic;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -39,8 +40,7 @@ public final class Ciphertext {
 
   /** Returns whether bytes are, or begin, a vault file in any encoding. */
   public static boolean isVault(byte[] bytes) {
-    String beginning =
-        TextDecoder.decodeLeniently(Arrays.copyOf(bytes, Math.min(bytes.length, BEGINNING)));
+    String beginning = InputFile.signature(Arrays.copyOf(bytes, Math.min(bytes.length, BEGINNING)));
     return beginning.contains(HEADER) && isVault(beginning);
   }
 
@@ -48,7 +48,7 @@ public final class Ciphertext {
   public static boolean isGitCrypt(byte[] bytes) {
     return bytes.length > 0
         && bytes[0] == 0
-        && TextDecoder.decodeLeniently(bytes).startsWith(GIT_CRYPT);
+        && new String(bytes, StandardCharsets.US_ASCII).startsWith(GIT_CRYPT);
   }
 
   /** Returns whether a text is a value that sops encrypted. */

@@ -64,7 +64,17 @@ public final class InputFile {
   }
 
   /**
-   * Reads a text in any encoding of {@link TextDecoder}.
+   * Returns bytes without a mark and without zeros. A signature such as {@code #!} then shows the
+   * kind of file, so that one in a wrong encoding gets an error and is not taken for other data.
+   */
+  public static String signature(byte[] bytes) {
+    return new String(bytes, StandardCharsets.US_ASCII)
+        .replace("\0", "")
+        .replaceFirst("^\uFFFD+", "");
+  }
+
+  /**
+   * Reads a text as {@link TextDecoder} does.
    *
    * @throws TextDecoder.NotTextException if it is no text
    */
@@ -73,11 +83,16 @@ public final class InputFile {
   }
 
   /**
-   * Reads a file of OpenSSH, which has no defined encoding, with one character for each byte of its
-   * UTF-8 form.
+   * Reads a file of OpenSSH with one character for each byte of its UTF-8 form. OpenSSH accepts any
+   * byte but zero in a comment.
    */
   public static String rawText(Path file) throws IOException {
-    return new String(TextDecoder.toPlain(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
+    byte[] bytes = Files.readAllBytes(file);
+    String raw = new String(bytes, StandardCharsets.ISO_8859_1);
+    return TextDecoder.isMarked(bytes) || raw.indexOf(0) >= 0
+        ? new String(
+            TextDecoder.decode(bytes).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)
+        : raw;
   }
 
   /** Returns why a file was not read, in sentences that continue "the file". */

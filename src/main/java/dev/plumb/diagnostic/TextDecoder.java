@@ -1,21 +1,17 @@
 package dev.plumb.diagnostic;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
- * Decodes the files of users as editors and shells save them: UTF-8, UTF-16 or UTF-32, with or
- * without a byte order mark. The text has no byte order mark; its line ends stay.
+ * Decodes the files of users: as UTF-8, or as UTF-16 after its byte order mark. The text has no
+ * mark; its line ends stay.
  */
 public final class TextDecoder {
-
-  /** Without a byte order mark, UTF-16 must begin with this many ASCII characters. */
-  private static final int UNMARKED = 4;
 
   private TextDecoder() {}
 
@@ -35,105 +31,40 @@ public final class TextDecoder {
     }
   }
 
-  /**
-   * The encoding of some bytes.
-   *
-   * @param mark the length of the byte order mark
-   */
-  private record Encoding(Charset charset, int mark) {}
-
   /** Decodes a text without loss. */
   public static String decode(byte[] bytes) throws NotTextException {
-    String text = decodeLeniently(bytes);
-    if (text.indexOf('\uFFFD') >= 0) {
-      verify(bytes);
+    // One spare character, so that the reader reaches the end.
+    char[] text = new char[bytes.length + 1];
+    int length = 0;
+    try (Reader in = new UnicodeReader(new ByteArrayInputStream(bytes))) {
+      for (int count = 0; count >= 0; count = in.read(text, length, text.length - length)) {
+        length += count;
+      }
+    } catch (IOException _) {
+      throw notText(text);
     }
-    return text;
+    String decoded = new String(text, 0, length);
+    // UTF-32, and UTF-16 without its mark, would pass for valid text.
+    if (decoded.indexOf(0) >= 0) {
+      throw notText(text);
+    }
+    return decoded;
   }
 
-  /** Decodes a text; invalid bytes become U+FFFD. For recognizing a file by a part of it. */
-  public static String decodeLeniently(byte[] bytes) {
-    Encoding encoding = encoding(bytes);
-    return new String(bytes, encoding.mark(), bytes.length - encoding.mark(), encoding.charset());
-  }
-
-  /** Returns whether bytes are to be read as UTF-8 and have no byte order mark. */
-  public static boolean isPlain(byte[] bytes) {
-    Encoding encoding = encoding(bytes);
-    return encoding.mark() == 0 && encoding.charset().equals(StandardCharsets.UTF_8);
+  /** Returns whether bytes begin with a byte order mark. For what can also be binary. */
+  public static boolean isMarked(byte[] bytes) {
+    String first = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 3));
+    return first.equals("efbbbf") || first.startsWith("fffe") || first.startsWith("feff");
   }
 
   /**
-   * Returns UTF-8 without a byte order mark, and keeps invalid bytes. For the files of OpenSSH,
-   * which have no defined encoding.
+   * @param text has its first zero at the fault
    */
-  public static byte[] toPlain(byte[] bytes) {
-    return isPlain(bytes) ? bytes : decodeLeniently(bytes).getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static Encoding encoding(byte[] bytes) {
-    if (startsWith(bytes, 0xef, 0xbb, 0xbf)) {
-      return new Encoding(StandardCharsets.UTF_8, 3);
-    }
-    if (startsWith(bytes, 0xff, 0xfe, 0, 0)) {
-      return new Encoding(StandardCharsets.UTF_32LE, 4);
-    }
-    if (startsWith(bytes, 0, 0, 0xfe, 0xff)) {
-      return new Encoding(StandardCharsets.UTF_32BE, 4);
-    }
-    if (startsWith(bytes, 0xff, 0xfe)) {
-      return new Encoding(StandardCharsets.UTF_16LE, 2);
-    }
-    if (startsWith(bytes, 0xfe, 0xff)) {
-      return new Encoding(StandardCharsets.UTF_16BE, 2);
-    }
-    if (isWideAscii(bytes, 0)) {
-      return new Encoding(StandardCharsets.UTF_16LE, 0);
-    }
-    return new Encoding(
-        isWideAscii(bytes, 1) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8, 0);
-  }
-
-  private static boolean startsWith(byte[] bytes, int... mark) {
-    for (int i = 0; i < mark.length; i++) {
-      if (i == bytes.length || (bytes[i] & 0xff) != mark[i]) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /**
-   * @param low the index of the low byte in each pair
-   */
-  private static boolean isWideAscii(byte[] bytes, int low) {
-    if (bytes.length < 2 * UNMARKED || bytes.length % 2 != 0) {
-      return false;
-    }
-    for (int i = 0; i < 2 * UNMARKED; i += 2) {
-      if (bytes[i + low] < '\t' || bytes[i + 1 - low] != 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static void verify(byte[] bytes) throws NotTextException {
-    Charset charset = encoding(bytes).charset();
-    CharsetDecoder decoder = charset.newDecoder();
-    ByteBuffer in = ByteBuffer.wrap(bytes);
-    CharBuffer out = CharBuffer.allocate(8192);
-    long line = 1;
-    CoderResult result;
-    do {
-      result = decoder.decode(in, out.clear(), true);
-      line += out.flip().chars().filter(c -> c == '\n').count();
-    } while (result.isOverflow());
-    if (result.isError()) {
-      String invalid =
-          "is not %s text: line %d has the byte 0x%02X. Save it as UTF-8."
-              .formatted(charset, line, in.get());
-      throw new NotTextException(Ciphertext.ofOtherProgram(decodeLeniently(bytes)).orElse(invalid));
-    }
+  private static NotTextException notText(char[] text) {
+    String read = new String(text);
+    long line = 1 + read.chars().takeWhile(c -> c != 0).filter(c -> c == '\n').count();
+    return new NotTextException(
+        Ciphertext.ofOtherProgram(read)
+            .orElse("is not UTF-8 text, from line %d on. Save it as UTF-8.".formatted(line)));
   }
 }

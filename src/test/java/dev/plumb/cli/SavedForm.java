@@ -10,9 +10,7 @@ public enum SavedForm {
   BYTE_ORDER_MARK(StandardCharsets.UTF_8, "\uFEFF", "\n"),
   NOTEPAD(StandardCharsets.UTF_8, "\uFEFF", "\r\n"),
   POWERSHELL(StandardCharsets.UTF_16LE, "\uFEFF", "\r\n"),
-  UTF_16_BIG_ENDIAN(StandardCharsets.UTF_16BE, "\uFEFF", "\n"),
-  UTF_16_WITHOUT_MARK(StandardCharsets.UTF_16LE, "", "\n"),
-  UTF_32(StandardCharsets.UTF_32LE, "\uFEFF", "\n");
+  UTF_16_BIG_ENDIAN(StandardCharsets.UTF_16BE, "\uFEFF", "\n");
 
   @SuppressWarnings("ImmutableEnumChecker") // Charsets are immutable.
   private final Charset charset;

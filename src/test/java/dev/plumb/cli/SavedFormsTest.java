@@ -7,9 +7,11 @@ import dev.plumb.value.Secret;
 import dev.plumb.vault.Vault;
 import dev.plumb.vault.VaultPassword;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,7 +110,7 @@ class SavedFormsTest {
   void namesTheLineThatIsInAnotherEncoding() {
     String file =
         project.write("latin", "a: 1\nb: München\n".getBytes(StandardCharsets.ISO_8859_1));
-    String cause = "is not UTF-8 text: line 2 has the byte 0xFC. Save it as UTF-8.";
+    String cause = "is not UTF-8 text, from line 2 on. Save it as UTF-8.";
 
     for (String option : List.of("-e=@", "-i=", "--limit=@", "--vault-password-file=")) {
       assertThat(project.run("check", "- debug:", option + file)).isEqualTo(5);
@@ -119,6 +121,56 @@ class SavedFormsTest {
       assertThat(project.run("check", "- " + task)).isIn(3, 5);
       assertThat(project.output()).as(task).contains(cause);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM", "UTF-32LE"})
+  void refusesUtf32AndUnmarkedUtf16(String encoding) {
+    Charset charset = Charset.forName(encoding);
+    VaultPassword password = new VaultPassword("default", Secret.of("word"));
+    project.write("password", "word\n");
+    project.write("shop.ftl", "# Настройки\nport=${1 + 1}\n".getBytes(charset));
+    project.write("run.sh", "#!/bin/sh\ntouch out\n".getBytes(charset));
+    project.write("hidden", Vault.encrypt(Bytes.utf8("a"), password).getBytes(charset));
+    project.write("extra.yml", "a: 1\n".getBytes(charset));
+
+    Map.of(
+            "shop.ftl", "template: {src: shop.ftl, dest: '${playbook_dir}/out'}",
+            "run.sh", "script: run.sh",
+            "hidden", "copy: {src: hidden, dest: '${playbook_dir}/out'}",
+            "extra.yml", "include_vars: extra.yml")
+        .forEach(
+            (file, task) -> {
+              assertThat(project.run("apply", "- " + task, "--vault-password-file=password"))
+                  .as(project::output)
+                  .isIn(3, 5);
+              assertThat(project.output())
+                  .containsPattern(
+                      file + "\"? is not UTF-8 text, from line 1 on. Save it as UTF-8");
+              assertThat(project.file("out")).doesNotExist();
+            });
+  }
+
+  @Test
+  void namesALateLineOfALongFile() {
+    project.write("long", ("ab\n".repeat(9000) + "ü\n").getBytes(StandardCharsets.ISO_8859_1));
+
+    assertThat(project.run("check", "- template: {src: long, dest: /x}")).isIn(3, 5);
+
+    assertThat(project.output()).contains("from line 9001 on");
+  }
+
+  @Test
+  void runsAScriptThatCarriesBinaryData() {
+    project.write(
+        "run.sh",
+        "#!/bin/sh\necho ran >\"$1\"; exit\n\0\u00ff\r\n".getBytes(StandardCharsets.ISO_8859_1));
+
+    assertThat(project.run("apply", "- script: run.sh ${playbook_dir}/out"))
+        .as(project::output)
+        .isZero();
+
+    assertThat(project.file("out")).hasContent("ran");
   }
 
   @Test

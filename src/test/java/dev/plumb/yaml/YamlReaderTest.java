@@ -265,7 +265,7 @@ class YamlReaderTest {
       Files.write(latin1, "a: \u00e9".getBytes(StandardCharsets.ISO_8859_1));
       assertThat(problem(latin1))
           .isEqualTo(
-              "Invalid text: The file \"x.yml\" is not UTF-8 text: line 1 has the byte 0xE9. Save it as UTF-8.");
+              "Invalid text: The file \"x.yml\" is not UTF-8 text, from line 1 on. Save it as UTF-8.");
     }
 
     @Test

@@ -4,7 +4,6 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.project.playbook.read.RolePlay;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.YamlReader;
@@ -56,7 +55,7 @@ final class LintTargets {
     try {
       return file.toString().matches(".*\\.ya?ml")
           && Files.isRegularFile(file)
-          && PLAY.matcher(TextDecoder.decodeLeniently(InputFile.bytes(file))).find()
+          && PLAY.matcher(InputFile.signature(InputFile.bytes(file))).find()
           && isList(file);
     } catch (IOException e) {
       throw unreadable(file, e);

@@ -245,9 +245,15 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
   }
 
   private static Vault.Decrypted decrypt(Vault vault, Path file, String name) {
-    String text = TextDecoder.decodeLeniently(PrivateFiles.readBytes(file, name));
-    if (!Ciphertext.isVault(text)) {
+    byte[] content = PrivateFiles.readBytes(file, name);
+    if (!Ciphertext.isVault(content)) {
       throw new BadInputException("Not encrypted", "The file \"" + name + "\" is not encrypted.");
+    }
+    String text;
+    try {
+      text = TextDecoder.decode(content);
+    } catch (TextDecoder.NotTextException e) {
+      throw new BadInputException("Invalid text", "The file \"" + name + "\" " + e.getMessage());
     }
     Diagnostics problems = new Diagnostics();
     Place place = Place.of(new SourceText(name, text.lines().findFirst().orElse("")), 1, 1);

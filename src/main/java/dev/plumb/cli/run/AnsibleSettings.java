@@ -6,7 +6,6 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.process.ProcessEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,10 +65,9 @@ final class AnsibleSettings {
 
   private static String read(Path file) {
     try {
-      return Files.isRegularFile(file) ? TextDecoder.decodeLeniently(InputFile.bytes(file)) : "";
+      return Files.isRegularFile(file) ? InputFile.text(file) : "";
     } catch (IOException e) {
-      throw new BadInputException(
-          "File cannot be read", file + " cannot be read: " + e.getMessage() + ".");
+      throw new BadInputException("File cannot be read", file + " " + InputFile.problem(file, e));
     }
   }
 }

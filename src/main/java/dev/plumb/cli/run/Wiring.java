@@ -253,9 +253,15 @@ public final class Wiring {
     Optional<String> plain = decryption.decrypt(text, place, problems);
     problems.throwIfErrors();
     String content = plain.orElseThrow();
-    byte[] masked =
-        Bytes.utf8(content.substring(0, Math.min(content.length(), Redaction.MAX_FILE))).toArray();
-    TextDecoder.decodeLeniently(masked).lines().map(Secret::of).forEach(decryption::registerSecret);
+    Bytes masked = Bytes.utf8(content.substring(0, Math.min(content.length(), Redaction.MAX_FILE)));
+    String lines;
+    try {
+      lines = TextDecoder.decode(masked.toArray());
+    } catch (TextDecoder.NotTextException _) {
+      // A vault can hold any bytes.
+      lines = masked.utf8();
+    }
+    lines.lines().map(Secret::of).forEach(decryption::registerSecret);
     return content;
   }
 

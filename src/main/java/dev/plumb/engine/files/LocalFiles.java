@@ -298,7 +298,11 @@ public final class LocalFiles {
                 stored instanceof Content.Inline(Bytes decrypted)
                     ? decrypted.toArray()
                     : InputFile.bytes(found);
-            String text = Bytes.of(TextDecoder.toPlain(bytes)).text();
+            // A script can be a binary program, or carry an archive. Neither has a zero this early.
+            boolean isDecoded =
+                TextDecoder.isMarked(bytes)
+                    || (bytes.length > 1 && (bytes[0] == 0 || bytes[1] == 0));
+            String text = isDecoded ? TextDecoder.decode(bytes) : Bytes.of(bytes).text();
             Ciphertext.ofOtherProgram(text)
                 .filter(_ -> !text.startsWith("#!"))
                 .ifPresent(
@@ -307,7 +311,7 @@ public final class LocalFiles {
                     });
             int end = text.indexOf('\n');
             boolean crlf = end > 0 && text.charAt(end - 1) == '\r';
-            return text.indexOf(0) >= 0 || (!crlf && TextDecoder.isPlain(bytes))
+            return text.indexOf(0) >= 0 || (!crlf && !isDecoded)
                 ? stored
                 : Content.utf8(crlf ? text.replace("\r\n", "\n") : text);
           } catch (IOException e) {
@@ -463,15 +467,14 @@ public final class LocalFiles {
     try {
       byte[] beginning = InputFile.beginning(path);
       if (Ciphertext.isVault(beginning)) {
-        String text = TextDecoder.decodeLeniently(InputFile.bytes(path));
+        String text = InputFile.text(path);
         return Optional.of(new Content.Inline(Bytes.utf8(decrypt(text, path, place))));
       }
       String end = end(path);
       if (Files.size(path) <= END) {
         ConflictMarkers.in(path.toString(), end).ifPresent(warnings::add);
       }
-      Optional<String> problem =
-          Ciphertext.ofOtherProgram(TextDecoder.decodeLeniently(beginning) + end);
+      Optional<String> problem = Ciphertext.ofOtherProgram(Bytes.of(beginning).utf8() + end);
       if (problem.isPresent() && !Ciphertext.isGitCrypt(beginning)) {
         // Unlike a file of a locked repository, it can be meant for a host that has the key.
         warnings.add(
@@ -499,7 +502,7 @@ public final class LocalFiles {
   private static String end(Path path) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
       in.skipNBytes(Math.max(0, Files.size(path) - END));
-      return TextDecoder.decodeLeniently(in.readNBytes(END));
+      return Bytes.of(in.readNBytes(END)).utf8();
     }
   }
 

@@ -4,7 +4,6 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.json.JsonReader;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.Decryption;
@@ -59,7 +58,7 @@ public final class InventoryScript {
       return false;
     }
     try {
-      String beginning = TextDecoder.decodeLeniently(InputFile.beginning(file));
+      String beginning = InputFile.signature(InputFile.beginning(file));
       return beginning.startsWith("#!") || beginning.startsWith("\177EL");
     } catch (IOException _) {
       return false;

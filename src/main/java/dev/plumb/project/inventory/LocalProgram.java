@@ -65,8 +65,8 @@ public final class LocalProgram {
         Files.isRegularFile(program) && Files.isReadable(program)
             ? InputFile.beginning(program)
             : new byte[0];
-    String text = TextDecoder.decodeLeniently(bytes);
-    if (text.startsWith("#!") && !TextDecoder.isPlain(bytes)) {
+    String text = InputFile.signature(bytes);
+    if (text.startsWith("#!") && !Bytes.of(bytes).text().startsWith("#!")) {
       throw new IOException(
           "it has a byte order mark or is UTF-16. Save it as UTF-8 without a byte order mark");
     }
@@ -105,7 +105,7 @@ public final class LocalProgram {
         throw new TimeoutException();
       }
       byte[] errors = err.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-      return new Result(process.exitValue(), utf8(printed), utf8(errors));
+      return new Result(process.exitValue(), utf8(printed), Bytes.of(errors).text());
     } catch (TimeoutException e) {
       throw new IOException("it did not finish within " + limit.toSeconds() + " s", e);
     } catch (ExecutionException e) {
@@ -131,7 +131,12 @@ public final class LocalProgram {
     return beginning;
   }
 
-  private static String utf8(byte[] bytes) {
-    return Bytes.of(TextDecoder.toPlain(bytes)).text();
+  /** Without a byte order mark, output can be any bytes, such as names with zeros between them. */
+  private static String utf8(byte[] bytes) throws IOException {
+    try {
+      return TextDecoder.isMarked(bytes) ? TextDecoder.decode(bytes) : Bytes.of(bytes).text();
+    } catch (TextDecoder.NotTextException e) {
+      throw new IOException("its output " + e.getMessage().replaceFirst("\\. Save.*", ""), e);
+    }
   }
 }

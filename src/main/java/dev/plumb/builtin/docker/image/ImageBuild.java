@@ -1,6 +1,7 @@
 package dev.plumb.builtin.docker.image;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Bytes;
@@ -116,6 +117,20 @@ record ImageBuild(
                 new IllegalArgumentException(
                     "must have a Dockerfile, but there is no file \"%s\" in %s, or its .dockerignore excludes it"
                         .formatted(dockerfileName(), path.get())));
+  }
+
+  /**
+   * @throws IllegalArgumentException if the file is missing or no text
+   */
+  String dockerfileText() {
+    try {
+      return TextDecoder.decode(dockerfileContent().toArray());
+    } catch (TextDecoder.NotTextException e) {
+      throw new IllegalArgumentException(
+          "must have a Dockerfile that is text, but \"%s\" %s"
+              .formatted(dockerfileName(), e.getMessage().replaceFirst("\\.$", "")),
+          e);
+    }
   }
 
   private static Bytes inline(Content content) {

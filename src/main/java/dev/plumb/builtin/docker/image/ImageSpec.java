@@ -2,7 +2,6 @@ package dev.plumb.builtin.docker.image;
 
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
-import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
@@ -122,7 +121,7 @@ record ImageSpec(
             "must have a \"name\" without a digest, which only images from a registry have");
       }
     }
-    build.filter(how -> how.hostDirectory().isEmpty()).ifPresent(ImageBuild::dockerfileContent);
+    build.filter(how -> how.hostDirectory().isEmpty()).ifPresent(ImageBuild::dockerfileText);
   }
 
   private static void require(boolean wanted, boolean given, String arg) {
@@ -166,10 +165,7 @@ record ImageSpec(
   List<String> baseImages() {
     return build
         .filter(how -> state == Presence.PRESENT && how.hostDirectory().isEmpty())
-        .map(
-            how ->
-                DockerfileParser.bases(
-                    TextDecoder.decodeLeniently(how.dockerfileContent().toArray()), how.args()))
+        .map(how -> DockerfileParser.bases(how.dockerfileText(), how.args()))
         .orElse(List.of());
   }
 
