@@ -7,6 +7,7 @@ import dev.plumb.language.function.python.PyError;
 import dev.plumb.language.function.python.PyOperators;
 import dev.plumb.language.function.python.SizeLimit;
 import dev.plumb.value.Bytes;
+import java.math.BigDecimal;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,7 @@ record JsonDump(
       case PyDateTime time -> quoted(time.iso("T"));
       case Boolean truth -> truth.toString();
       case Double number when !Double.isFinite(number) -> number.toString();
+      case BigDecimal number -> number.toPlainString();
       case Number _ -> Py.repr(value);
       default -> {
         if (value != Py.NONE) {

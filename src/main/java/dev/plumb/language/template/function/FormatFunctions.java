@@ -1,6 +1,5 @@
 package dev.plumb.language.template.function;
 
-import dev.plumb.json.PythonJson;
 import dev.plumb.language.function.python.BraceFormat;
 import dev.plumb.language.function.python.CallArgs;
 import dev.plumb.language.function.python.PyValues;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,16 +26,14 @@ public final class FormatFunctions {
               "Converts a value to JSON on one line.",
               "to_json({'a': [1, true]})",
               "\"{\\\"a\\\": [1, true]}\"",
-              (args, _) -> Value.text(PythonJson.line(args.getFirst()))),
+              (args, caller) -> json(args.getFirst(), 0, caller)),
           new ExpressionFunction(
               "to_nice_json(value, indent = 4)",
               "Converts a value to JSON on several lines, keys sorted.",
               "to_nice_json({'a': 1})",
               "\"{\\n    \\\"a\\\": 1\\n}\"",
-              (args, _) ->
-                  Value.text(
-                      PythonJson.indented(
-                          args.getFirst(), Arguments.width(Arguments.whole(args, 1, 4))))),
+              (args, caller) ->
+                  json(args.getFirst(), Arguments.width(Arguments.whole(args, 1, 4)), caller)),
           new ExpressionFunction(
               "to_nice_yaml(value, indent = 4, width = 80)",
               "Converts a value to YAML in the layout of Python, keys sorted.",
@@ -106,6 +104,25 @@ public final class FormatFunctions {
               FormatFunctions::bytes));
 
   private FormatFunctions() {}
+
+  private static Value json(Value value, int indent, ExpressionFunction.Caller caller) {
+    Map<String, Object> options = indent > 0 ? Map.of("indent", (long) indent) : Map.of();
+    return caller.filter("to_json", new CallArgs(List.of(data(value, indent > 0)), options));
+  }
+
+  /** Unlike in Jinja2, keys are strings, and numbers keep their digits. */
+  private static Object data(Value value, boolean sorted) {
+    return switch (value) {
+      case Value.Num number when !(number.exact() instanceof Long) -> number.number();
+      case Value.Items items -> items.list().stream().map(item -> data(item, sorted)).toList();
+      case Value.Entries entries -> {
+        Map<String, Object> map = sorted ? new TreeMap<>() : new LinkedHashMap<>();
+        entries.map().forEach((key, item) -> map.put(key, data(item, sorted)));
+        yield map;
+      }
+      default -> PyValues.of(value);
+    };
+  }
 
   private static String indent(List<Value> args) {
     String space = " ".repeat(Arguments.width(Arguments.whole(args, 1, 4)));
