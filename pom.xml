@@ -44,10 +44,12 @@
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <codec.version>1.23.0</codec.version>
+    <compress.version>1.28.0</compress.version>
     <diffutils.version>4.18</diffutils.version>
     <errorprone.version>2.45.0</errorprone.version>
     <freemarker.version>2.3.35</freemarker.version>
     <googleJavaFormat.version>1.28.0</googleJavaFormat.version>
+    <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>2.23.1</jackson.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -85,6 +87,16 @@
       <groupId>org.freemarker</groupId>
       <artifactId>freemarker</artifactId>
       <version>${freemarker.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>${compress.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.seancfoley</groupId>
+      <artifactId>ipaddress</artifactId>
+      <version>${ipaddress.version}</version>
     </dependency>
     <dependency>
       <groupId>com.hierynomus</groupId>
@@ -199,25 +211,6 @@
       <groupId>org.apache.mesos</groupId>
       <artifactId>mesos</artifactId>
       <version>1.9.0</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- Compares the published classes with those of the last release. As a library it needs only Javassist. -->
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.javassist</groupId>
-      <artifactId>javassist</artifactId>
-      <version>3.33.0-GA</version>
       <scope>test</scope>
     </dependency>
     <dependency>

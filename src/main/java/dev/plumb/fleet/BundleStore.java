@@ -2,9 +2,9 @@ package dev.plumb.fleet;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.value.Sha256;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,8 +14,14 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * The project files that a worker has, each version in a directory named by its digest, which only
@@ -89,24 +95,35 @@ record BundleStore(Bus bus, Path folder) {
     }
   }
 
+  /** Links come last, so that nothing is written through one. */
+  static void extract(byte[] archive, Path into) throws IOException {
+    Map<Path, String> links = new HashMap<>();
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(
+            new GZIPInputStream(new ByteArrayInputStream(archive)), "UTF-8")) {
+      for (TarArchiveEntry each = tar.getNextEntry(); each != null; each = tar.getNextEntry()) {
+        Path path = each.resolveIn(into.normalize());
+        Files.createDirectories(
+            each.isDirectory() ? path : Objects.requireNonNull(path.getParent()));
+        if (each.isSymbolicLink()) {
+          links.put(path, each.getLinkName());
+          continue;
+        }
+        if (!each.isDirectory()) {
+          Files.copy(tar, path);
+        }
+        Files.setLastModifiedTime(path, each.getLastModifiedTime());
+        Files.setAttribute(path, "unix:mode", each.getMode());
+      }
+    }
+    for (Map.Entry<Path, String> link : links.entrySet()) {
+      Files.createSymbolicLink(link.getKey(), Path.of(link.getValue()));
+    }
+  }
+
   private void unpack(byte[] archive, Path unpacked) throws IOException {
     Path partial = Files.createTempDirectory(folder, "partial-");
-    Process tar =
-        new ProcessBuilder("tar", "-xpzf", "-", "--no-same-owner", "-C", partial.toString())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    try (OutputStream input = tar.getOutputStream()) {
-      input.write(archive);
-    }
-    try {
-      if (tar.waitFor() != 0) {
-        throw new IOException("tar ended with status " + tar.exitValue());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException(e);
-    }
+    extract(archive, partial);
     try {
       Files.move(partial, unpacked, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {

@@ -33,12 +33,12 @@ untar_with_dd() {
   long_name='' long_target='' long_size=''
   while read_bytes 512 .header && read_field 0 100 && [ "$field" ]; do
     name=${long_name:-$field}
-    read_field 100 8 && mode=$field
-    read_field 124 12 && size=${long_size:-$((field))}
+    read_field 100 8 && mode=${field% }
+    read_field 124 12 && size=${long_size:-$((${field% }))}
     read_field 157 100 && target=${long_target:-$field}
     read_field 156 1
     long_name='' long_target='' long_size=''
-    case $name in */*) [ -d "./${name%/*}" ] || mkdir -p -- "./${name%/*}" || exit ;; esac
+    case $field$name in x*) ;; */*) [ -d "./${name%/*}" ] || mkdir -p -- "./${name%/*}" || exit ;; esac
     case $field in
       x) read_bytes "$size" .header && read_records "$size" ;;
       0) read_bytes "$size" "$name" && chmod -- "$mode" "./$name" ;;

@@ -2,8 +2,11 @@ package dev.plumb.builtin.archive;
 
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.value.FileMode;
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.Optional;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * The entry {@code ./} with which an archive of {@code tar -c .} begins.
@@ -11,8 +14,6 @@ import java.util.Optional;
  * @param owner a name, or else a number
  */
 record ArchiveTop(FileMode mode, String owner) {
-
-  private static final int BLOCK = 512;
 
   /** Reads a line of {@code tar -tv}. */
   static Optional<ArchiveTop> ofListing(String line) {
@@ -29,27 +30,23 @@ record ArchiveTop(FileMode mode, String owner) {
         new ArchiveTop(new FileMode(bits), line.substring(10, line.indexOf('/')).strip()));
   }
 
-  /** Searches the first blocks of an archive. The offsets are those of the ustar format. */
+  /** Searches the first blocks of an archive. */
   static Optional<ArchiveTop> find(byte[] blocks) {
-    for (int at = 0; at + BLOCK <= blocks.length; at += BLOCK) {
-      if (field(blocks, at, 100).equals("./")
-          && field(blocks, at + 100, 8).matches("[0-7]+")
-          && field(blocks, at + 108, 8).matches("[0-7]+")) {
-        String name = field(blocks, at + 265, 32);
-        return Optional.of(
-            new ArchiveTop(
-                new FileMode(Integer.parseInt(field(blocks, at + 100, 8), 8) & 07777),
-                name.isEmpty()
-                    ? String.valueOf(Long.parseLong(field(blocks, at + 108, 8), 8))
-                    : name));
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(new ByteArrayInputStream(blocks), "UTF-8")) {
+      for (TarArchiveEntry each = tar.getNextEntry(); each != null; each = tar.getNextEntry()) {
+        if (each.getName().equals("./")) {
+          String name = each.getUserName();
+          return Optional.of(
+              new ArchiveTop(
+                  new FileMode(each.getMode() & 07777),
+                  name.isEmpty() ? String.valueOf(each.getLongUserId()) : name));
+        }
       }
+    } catch (IOException _) {
+      // The blocks end within an entry, or are of another format.
     }
     return Optional.empty();
-  }
-
-  private static String field(byte[] blocks, int start, int length) {
-    String text = new String(blocks, start, length, StandardCharsets.UTF_8) + '\0';
-    return text.substring(0, text.indexOf('\0')).strip();
   }
 
   boolean hasOwnerOf(FileAttributes directory) {

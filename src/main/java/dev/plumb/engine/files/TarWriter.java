@@ -6,14 +6,15 @@ import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.Sha256;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
  * Writes files as a reproducible tar archive: they belong to root and have no time. Long paths and
@@ -22,7 +23,6 @@ import java.security.MessageDigest;
 public final class TarWriter {
 
   private static final int BLOCK_SIZE = 512;
-  private static final long MAX_SIZE = 0_77777777777L;
 
   /** A file has changed since the run began. */
   public static final class FileChangedException extends RuntimeException {
@@ -33,13 +33,16 @@ public final class TarWriter {
     }
   }
 
-  private final OutputStream out;
+  private final TarArchiveOutputStream out;
   private final boolean exactModes;
   private final byte[] buffer = new byte[64 * 1024];
 
-  private TarWriter(OutputStream out, boolean exactModes) {
-    this.out = new BufferedOutputStream(out, buffer.length);
+  private TarWriter(OutputStream to, boolean exactModes) {
+    this.out = new TarArchiveOutputStream(to, BLOCK_SIZE, "UTF-8");
     this.exactModes = exactModes;
+    out.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+    out.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+    out.setAddPaxHeadersForNonAsciiNames(true);
   }
 
   /**
@@ -51,29 +54,42 @@ public final class TarWriter {
    */
   public static void write(FileTree files, boolean exactModes, OutputStream out)
       throws IOException {
-    TarWriter tar = new TarWriter(out, exactModes);
+    OutputStream buffered = new BufferedOutputStream(out, 64 * 1024);
+    TarWriter tar = new TarWriter(buffered, exactModes);
     for (FileTree.Entry entry : files.entries()) {
       tar.write(entry);
     }
-    tar.out.write(new byte[2 * BLOCK_SIZE]);
-    tar.out.flush();
+    tar.out.finish();
+    buffered.flush();
   }
 
   private void write(FileTree.Entry entry) throws IOException {
     switch (entry) {
-      case FileTree.Entry.Folder(String path) -> header(path + "/", '5', 0755, 0, "");
-      case FileTree.Entry.Link(String path, String target) -> header(path, '2', 0777, 0, target);
+      case FileTree.Entry.Folder(String path) ->
+          begin(path + "/", TarConstants.LF_DIR, 0755, 0, "");
+      case FileTree.Entry.Link(String path, String target) ->
+          begin(path, TarConstants.LF_SYMLINK, 0777, 0, target);
       case FileTree.Entry.File entryFile -> {
         Content content = entryFile.content();
         int mode = exactModes ? entryFile.mode().bits() : entryFile.executable() ? 0755 : 0644;
-        header(entryFile.path(), '0', mode, content.size(), "");
+        begin(entryFile.path(), TarConstants.LF_NORMAL, mode, content.size(), "");
         switch (content) {
           case Content.Inline(Bytes bytes) -> out.write(bytes.toArray());
           case Content.LocalFile file -> copy(file);
         }
-        out.write(new byte[padding(content.size())]);
       }
     }
+    out.closeArchiveEntry();
+  }
+
+  private void begin(String path, byte type, int mode, long size, String target)
+      throws IOException {
+    TarArchiveEntry entry = new TarArchiveEntry(path, type);
+    entry.setMode(mode);
+    entry.setSize(size);
+    entry.setLinkName(target);
+    entry.setModTime(0);
+    out.putArchiveEntry(entry);
   }
 
   private void copy(Content.LocalFile file) throws IOException {
@@ -110,72 +126,5 @@ public final class TarWriter {
       throw new FileChangedException(file.path() + " could not be read: " + e.getMessage());
     }
     throw new FileChangedException(file.path() + " became shorter while it was sent");
-  }
-
-  private void header(String path, char type, int mode, long size, String target)
-      throws IOException {
-    ByteArrayOutputStream extra = new ByteArrayOutputStream();
-    if (utf8(path).length > 100 || !isPlain(path)) {
-      extra.writeBytes(record("path", path));
-    }
-    if (utf8(target).length > 100 || !isPlain(target)) {
-      extra.writeBytes(record("linkpath", target));
-    }
-    if (size > MAX_SIZE) {
-      extra.writeBytes(record("size", Long.toString(size)));
-    }
-    if (extra.size() > 0) {
-      out.write(block("./pax", 'x', 0644, extra.size(), ""));
-      extra.writeTo(out);
-      out.write(new byte[padding(extra.size())]);
-    }
-    out.write(block(path, type, mode, Math.min(size, MAX_SIZE), target));
-  }
-
-  /** {@code LENGTH KEY=VALUE\n}, where the length counts itself. */
-  private static byte[] record(String key, String value) {
-    byte[] rest = utf8(" " + key + "=" + value + "\n");
-    int length = rest.length;
-    while (Integer.toString(length).length() + rest.length != length) {
-      length = Integer.toString(length).length() + rest.length;
-    }
-    return utf8(length + new String(rest, StandardCharsets.UTF_8));
-  }
-
-  private static byte[] block(String path, char type, int mode, long size, String target) {
-    byte[] block = new byte[BLOCK_SIZE];
-    put(block, 0, 100, path);
-    put(block, 100, 8, "%07o".formatted(mode));
-    put(block, 108, 8, "0000000");
-    put(block, 116, 8, "0000000");
-    put(block, 124, 12, "%011o".formatted(size));
-    put(block, 136, 12, "00000000000");
-    put(block, 148, 8, "        ");
-    block[156] = (byte) type;
-    put(block, 157, 100, target);
-    put(block, 257, 8, "ustar\00000");
-    int sum = 0;
-    for (byte b : block) {
-      sum += b & 0xff;
-    }
-    put(block, 148, 8, "%06o\0 ".formatted(sum));
-    return block;
-  }
-
-  private static void put(byte[] block, int at, int room, String text) {
-    byte[] bytes = utf8(text);
-    System.arraycopy(bytes, 0, block, at, Math.min(room, bytes.length));
-  }
-
-  private static boolean isPlain(String text) {
-    return text.chars().allMatch(c -> c < 0x80);
-  }
-
-  private static byte[] utf8(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static int padding(long size) {
-    return (int) ((BLOCK_SIZE - size % BLOCK_SIZE) % BLOCK_SIZE);
   }
 }

@@ -37,6 +37,9 @@ record GivenAddress(IpNetwork network, String written, boolean hasPrefix) {
         return Optional.of(new GivenAddress(IpNetwork.of(text), text, text.contains("/")));
       }
       BigInteger number = new BigInteger(text.replaceFirst("/.*", ""));
+      if (number.bitLength() > 128) {
+        return Optional.empty();
+      }
       int bits = number.bitLength() > 32 ? 128 : 32;
       IpNetwork network =
           IpNetwork.of(
