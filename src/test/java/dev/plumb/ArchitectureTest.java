@@ -517,6 +517,7 @@ class ArchitectureTest {
           row(
               "engine.lookahead",
               "Adds probes and changes of upcoming tasks to a request",
+              "module.internal",
               "engine.trace",
               "engine.session",
               "engine.predict",

@@ -204,6 +204,46 @@ class EditedUrlTest extends DownloadFixture {
     assertThat(file("tool")).hasContent("two");
   }
 
+  /** Leaves a download as plumb 0.6.0 has: in the record, and without a note. */
+  private void downloadWithoutNote(String task) {
+    apply(task);
+    sh("rm -r " + STATE + "/downloads");
+  }
+
+  @Test
+  void refusesAnEditedUrlForAFileWithoutANoteUntilItIsDeleted() {
+    downloadWithoutNote(get("1"));
+    declare(get("2"));
+
+    for (String command : new String[] {"check", "apply", "apply"}) {
+      assertThat(plumb(3, command + " site.yml")).contains("Source of the file unknown", "~tool");
+    }
+    assertThat(file("tool")).hasContent("one");
+
+    sh("rm ~tool");
+    plumb(0, "apply site.yml");
+    assertThat(file("tool")).hasContent("two");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1      |                  | own
+          1      | , mode: '0700'   | own
+          2      | , force: false   | own
+          mirror |                  | one
+          """)
+  void keepsAFileWithoutANoteUnlessItMayBeOutdated(String name, String more, String content) {
+    downloadWithoutNote(get("1"));
+    sh("echo " + content + " >~tool");
+
+    apply("get_url: {url: 'URL/%s', dest: ~tool%s}".formatted(name, more == null ? "" : more));
+
+    assertThat(file("tool")).hasContent(content);
+  }
+
   @Test
   void predictsNoKeptFileAfterItsRemoval() {
     sh("echo own >~tool");

@@ -337,4 +337,17 @@ final class ApplyHistory {
   boolean followsLastGap(String digest) {
     return latest.getOrDefault(digest, -1) >= trusted;
   }
+
+  /** Returns whether another declaration was applied to a part that this one manages. */
+  boolean hasOtherOfPart(Declaration now, String part) {
+    return last(
+            now,
+            entry ->
+                !entry.digest().equals(now.digest())
+                    && entry.state() != AppliedCall.State.BEGUN
+                    && now.any(
+                        entry.declaration(),
+                        (one, other) -> one.isSamePart(other) && one.part().equals(part)))
+        .isPresent();
+  }
 }

@@ -27,9 +27,18 @@ record CallHistory(DriftTracker.Call call, Declarations declarations, RecordWrit
    * the digest of that call, so this makes it again.
    */
   boolean hasAdded(List<Creation.Argument> arguments) {
-    if (!isSuccessor()) {
-      return false;
-    }
+    return isSuccessor() && wasAppliedWithout(arguments);
+  }
+
+  /** Returns whether the call replaces one that has created its file, and none of these forms. */
+  boolean isEdited(List<Creation.Argument> harmless) {
+    Declaration now = declarations.asIn(record(), call.subject());
+    return (isNew(now) || record().standing(now) == ApplyHistory.Standing.REPLACED)
+        && record().hasOtherOfPart(now, declarations.initialContent())
+        && harmless.stream().noneMatch(form -> form.isSet() && wasAppliedWithout(List.of(form)));
+  }
+
+  private boolean wasAppliedWithout(List<Creation.Argument> arguments) {
     try {
       Map<HostName, Object> others = new HashMap<>();
       for (Map.Entry<HostName, ?> other : call.others().entrySet()) {

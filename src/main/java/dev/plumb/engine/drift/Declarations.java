@@ -166,7 +166,7 @@ final class Declarations {
       claims.add(new Claim(thing, part(ManagedPart.CONTENT), "", extent));
     }
     if (use.access() == PathUse.Access.CREATES) {
-      claims.add(new Claim(thing, part(ManagedPart.CONTENT + "/initial"), "", extent));
+      claims.add(new Claim(thing, initialContent(), "", extent));
     }
     if (use.access() == PathUse.Access.ADJUSTS && use.permissions().isEmpty()) {
       claims.add(new Claim(thing, "metadata/", "", extent));
@@ -223,6 +223,11 @@ final class Declarations {
   String key(Subject call, Creation thing) {
     String name = call.module().name() + redaction.applyKnown(thing.identity());
     return call.hidden() ? digests.slow(name, "made") : Digests.fast(name);
+  }
+
+  /** Returns the part of a file that a task manages which only creates it. */
+  String initialContent() {
+    return part(ManagedPart.CONTENT + "/initial");
   }
 
   /** Keeps the first name readable. The others can be whole lines. */

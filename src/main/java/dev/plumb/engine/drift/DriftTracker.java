@@ -231,6 +231,16 @@ public final class DriftTracker {
     }
   }
 
+  /**
+   * Returns whether the record has another form of a call for the file that it creates.
+   *
+   * @param harmless forms of the call that would have created the same content
+   */
+  public boolean isEdited(Call call, List<Creation.Argument> harmless) {
+    return checkout.isPresent()
+        && new CallHistory(call, declarations, writer(call)).isEdited(harmless);
+  }
+
   /** Records that a call succeeded, with the state that it left and the changes that it made. */
   public void succeeded(Call call, List<Change> changes) {
     succeeded(call, changes, _ -> {});

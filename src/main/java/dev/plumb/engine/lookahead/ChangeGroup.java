@@ -12,6 +12,7 @@ import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.UnknownSource;
 import dev.plumb.project.playbook.Block;
 import dev.plumb.project.playbook.ExecutionOptions;
 import dev.plumb.project.playbook.Loop;
@@ -197,7 +198,8 @@ public final class ChangeGroup {
   private <S extends Record, T> boolean add(
       ModuleCall<S, T> call, TaskModule<S, T> module, T probed) {
     T state = forecast.state(call, module, probed).orElse(null);
-    if (state == null) {
+    // Such a file is compared with its source in the task's own turn.
+    if (state == null || UnknownSource.of(module, call.spec(), state).isPresent()) {
       return false;
     }
     Plan<T> plan = module.plan(call.spec(), state);

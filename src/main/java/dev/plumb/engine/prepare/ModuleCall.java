@@ -54,7 +54,7 @@ public record ModuleCall<S extends Record, T>(
   }
 
   /** Returns another probe of the module with the task's environment. */
-  public Probe<T> withEnvironment(Probe<T> probe) {
+  public <U> Probe<U> withEnvironment(Probe<U> probe) {
     return usesDefaults()
         ? probe
         : new Probe<>(probe.questions().stream().map(this::question).toList(), probe.reader());

@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.DriftTracker;
@@ -28,6 +29,7 @@ import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.Interactive;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.ShowsVersions;
+import dev.plumb.module.internal.UnknownSource;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.Exec;
@@ -82,6 +84,7 @@ record HostCall<S extends Record, T>(
                 probed(state),
                 applied.ownership());
       }
+      UnknownSource.of(module, call.spec(), state).ifPresent(file -> requireSource(file, state));
       applied.compareCreations(
           () -> new DriftTracker.Call(session(), call, Map.of(), Findings.NONE),
           () -> Creation.all(module, call.spec(), state),
@@ -96,6 +99,26 @@ record HostCall<S extends Record, T>(
     }
     warnings.forEach(warning -> task.context().events().publish(new Event.Warned(warning)));
     return reading;
+  }
+
+  /** Fails rather than guess: the file may be outdated, or edited on purpose. */
+  private void requireSource(UnknownSource file, T state) {
+    DriftTracker applied = task.context().applied();
+    if (applied.isEdited(DriftTracker.Call.of(session(), call, state), file.harmless())) {
+      Probe<Optional<Diagnostic>> probe = call.withEnvironment(file.doubt());
+      Optional<Diagnostic> doubt =
+          switch (session().queryNow(RoundTrip.Cause.DEFERRED_PROBES, call.runAs(), probe)) {
+            case Reading.Observed<Optional<Diagnostic>>(Optional<Diagnostic> found) -> found;
+            case Reading.Unreadable<Optional<Diagnostic>>(String why) ->
+                Optional.of(Diagnostic.error("Source of the file unknown", why));
+          };
+      if (doubt.isPresent()) {
+        throw new BadInputException(
+            doubt.get().summary(),
+            call.instance().task().location().module(),
+            doubt.get().detail());
+      }
+    }
   }
 
   private boolean mayVary(String argument) {

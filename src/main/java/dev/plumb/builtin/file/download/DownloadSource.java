@@ -2,13 +2,23 @@ package dev.plumb.builtin.file.download;
 
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.host.files.DigestAlgorithm;
+import dev.plumb.host.files.FileAttributes;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.UnknownSource;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.UserName;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether a file without a checksum is what its URL holds. The host notes where each download is
@@ -77,6 +87,42 @@ record DownloadSource(Verdict verdict, Optional<String> offered) {
             "Source of the file not noted",
             "The host did not compute the digest of %s in time. Apply again.".formatted(path)),
         true);
+  }
+
+  /** Returns the file if it has no note, and the task would follow an edit of its URL. */
+  Optional<UnknownSource> unknown(GetUrlSpec spec, RemotePath path, FileAttributes file) {
+    if (verdict != Verdict.UNNOTED
+        || offered.isPresent()
+        || !spec.firstSource().decides(path.equals(spec.dest().path()))) {
+      return Optional.empty();
+    }
+    Permissions now = spec.access();
+    List<Creation.Argument> former = new ArrayList<>();
+    for (Optional<ModeChange> mode : forms(now.mode(), ModeChange.to(file.mode()))) {
+      for (Optional<UserName> owner : forms(now.owner(), UserName.of(file.ownerName()))) {
+        for (Optional<UserName> group : forms(now.group(), UserName.of(file.groupName()))) {
+          Permissions access = new Permissions(mode, owner, group);
+          former.add(new Creation.Argument("access", now, access, Creation.Found.UNKNOWN));
+        }
+      }
+    }
+    Diagnostic doubt =
+        Diagnostic.error(
+            "Source of the file unknown",
+            "The task was edited, and the host has no note of where %s is from. It differs from %s, or the server does not answer. To download it, delete the file. To keep it, apply once with:\n    force: false"
+                .formatted(path, spec.download().withoutSecrets()));
+    Probe<Optional<Diagnostic>> comparison =
+        DigestAlgorithm.SHA256
+            .probe(path)
+            .and(
+                Downloader.probeDigest(spec),
+                (own, served) -> Optional.of(doubt).filter(_ -> !own.equals(served)));
+    return Optional.of(new UnknownSource(former, comparison));
+  }
+
+  /** Returns what an argument may have been: as now, omitted, or what the file has. */
+  private static <T> List<Optional<T>> forms(Optional<T> declared, T found) {
+    return Stream.of(declared, Optional.<T>empty(), Optional.of(found)).distinct().toList();
   }
 
   /** Returns whether a step has only written the note. */

@@ -18,22 +18,24 @@ import java.util.TreeMap;
  * The digest of the first URL that a run names for a file. The host notes that one, so that the
  * further sources of a playbook which tries several are no edits.
  *
+ * @param own the digest of the task's own URL
  * @param ofFile if {@code dest} is the file
  * @param inDirectory if {@code dest} is its directory
  * @param isForceOff whether the task has written {@code force: false}
  */
-record FirstSource(String ofFile, String inDirectory, boolean isForceOff) {
+record FirstSource(String own, String ofFile, String inDirectory, boolean isForceOff) {
 
   static FirstSource derive(Map<String, Object> spec, ArgContext context) {
     DownloadUrl url = (DownloadUrl) Objects.requireNonNull(spec.get("url"));
     String source = digest(url, spec);
     if (!(context instanceof RunContext run && spec.get("dest") instanceof Destination dest)) {
-      return new FirstSource(source, source, false);
+      return new FirstSource(source, source, source, false);
     }
     String path = dest.path().value();
     // Without an extension, the server may give each URL another name.
     String name = url.fileName().contains(".") ? url.fileName() : url.digest();
     return new FirstSource(
+        source,
         run.firstValue(List.of(path), source),
         run.firstValue(List.of(path, name), source),
         run.written("force")
@@ -53,6 +55,11 @@ record FirstSource(String ofFile, String inDirectory, boolean isForceOff) {
       settings.put("", "compressed");
     }
     return settings.isEmpty() ? url.digest() : Bytes.utf8(url.digest() + settings).sha256().hex();
+  }
+
+  /** Returns whether an edit of the task's URL replaces the file. */
+  boolean decides(boolean isDestination) {
+    return !isForceOff && own.equals(isDestination ? ofFile : inDirectory);
   }
 
   /** Returns the variables of download-notes.sh. */

@@ -12,7 +12,6 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.net.Checksum;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
@@ -23,6 +22,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.ShowsLines;
+import dev.plumb.module.internal.UnknownSource;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -46,6 +46,7 @@ public final class GetUrlModule
     implements TaskModule<GetUrlSpec, GetUrlModule.Found>,
         ChangesFiles<GetUrlSpec>,
         Warns<GetUrlSpec, GetUrlModule.Found>,
+        UnknownSource.Finder<GetUrlSpec, GetUrlModule.Found>,
         Reversible<GetUrlSpec, GetUrlModule.Found>,
         ShowsLines<GetUrlSpec, GetUrlModule.Found> {
 
@@ -329,12 +330,7 @@ public final class GetUrlModule
   @Override
   public Map<String, Value> result(GetUrlSpec spec, Found found, List<Exec> ran) {
     boolean inFolder = goesIntoFolder(spec, found);
-    DownloadTarget target =
-        found
-            .server
-            .named()
-            .map(ServerAnswers.Named::target)
-            .orElse(inFolder ? found.inside : found.at);
+    DownloadTarget target = target(spec, found);
     Map<String, Value> result = target.entry.result(path(spec, found));
     result.put("url", Value.text(spec.url().text()));
     result.put("elapsed", Value.number(0)); // the engine measures it
@@ -398,18 +394,22 @@ public final class GetUrlModule
               "%s stays as it is, because nothing could be downloaded from %s. Check the URL and its server; the next run tries again."
                   .formatted(path(spec, found), spec.download().withoutSecrets())));
     }
-    return !AnsibleRule.DOWNLOAD_NAMED_BY_SERVER.appliesTo(spec.language())
-            && found
-                .server
-                .named()
-                .filter(named -> !named.name().equals(spec.url().fileName()))
-                .isPresent()
-        ? List.of(
-            Diagnostic.warning(
-                "File named by the server",
-                Place.NONE,
-                "The URL has a query and no file extension, so the file gets the server's name; plumb 0.1.0 took the name in the URL. Name the file in \"dest\"."))
-        : List.of();
+    return List.of();
+  }
+
+  @Override
+  public Optional<UnknownSource> unknownSource(GetUrlSpec spec, Found found) {
+    return target(spec, found).entry instanceof FileEntry.Regular file
+        ? found.server.source().unknown(spec, path(spec, found), file.attributes())
+        : Optional.empty();
+  }
+
+  private static DownloadTarget target(GetUrlSpec spec, Found found) {
+    return found
+        .server
+        .named()
+        .map(ServerAnswers.Named::target)
+        .orElse(goesIntoFolder(spec, found) ? found.inside : found.at);
   }
 
   @Override

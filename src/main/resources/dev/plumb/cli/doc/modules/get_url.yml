@@ -6,7 +6,7 @@ notes:
   - >-
     If a loop, or several tasks, try sources for one file, the first that answers provides it. Only an edit of the first URL then counts as an edit.
   - >-
-    A file that was there before the task has no note. It stays, and the next apply notes the task's URL for it. To replace it, delete it, or set `checksum`.
+    A file that was there before the task has no note. It stays, and the next apply notes the task's URL for it. To replace it, delete it, or set `checksum`. If the record shows that the task was edited in more than `mode`, `owner` and `group`, plumb first compares the file with the server, and fails if they differ. Then delete the file, or keep it by one apply with `force: false`.
 returns:
   path, dest: The path of the file.
   state: "Its kind: file, directory, link or absent."
