@@ -257,6 +257,7 @@ public final class EngineRun {
       work.run();
     } finally {
       context.applied().save(context.executor(), context.undo().end(logs));
+      context.applied().unwritten().forEach(context.events()::warn);
       logins.confirm(shared.hosts().all());
       logins.confirmDelegates(shared.hosts().all());
       context.sessions().closeAll();

@@ -34,7 +34,15 @@ public final class ProjectDirectory {
     if (!Files.exists(project, LinkOption.NOFOLLOW_LINKS)) {
       Files.createDirectories(project, PRIVATE);
       // The key of the plans must not get into a repository.
-      Files.writeString(project.resolve(".gitignore"), "*\n");
+      Path ignore = project.resolve(".gitignore");
+      try {
+        Files.writeString(ignore, "*\n");
+      } catch (IOException e) {
+        // Only a new directory gets the file, so the next command must begin again.
+        Files.deleteIfExists(ignore);
+        Files.deleteIfExists(project);
+        throw e;
+      }
     }
     Optional<String> doubt = PrivateFiles.doubt(project, environment);
     if (doubt.isPresent()) {

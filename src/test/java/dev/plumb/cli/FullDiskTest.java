@@ -66,6 +66,92 @@ class FullDiskTest extends TeamFixture {
     assertThat(top.resolve("h/starts")).hasContent("x");
   }
 
+  /** Returns a task whose entries need more than the free rest of the record's last block. */
+  private static String settings(int version) {
+    return "{copy: {dest: '~${item}.conf', content: v%d}, loop: [a, b, c, d, e, f, g, h, i, j, k, l]}"
+        .formatted(version);
+  }
+
+  private String onFullDisk(String command) {
+    sh(BLOCKS);
+    String output = plumb(0, command);
+    sh("rm ~disk/logs/app");
+    return output;
+  }
+
+  @Test
+  void prunesWhatEarlierRunsHaveRecorded() throws IOException {
+    fill("true");
+    apply("ann", "bob", settings(1));
+    declare("ann", "bob", settings(2));
+
+    assertThat(onFullDisk("apply site.yml"))
+        .containsOnlyOnce("Run not recorded")
+        .containsOnlyOnce("Former state not saved");
+
+    assertThat(plumb(0, "undo --list")).doesNotContain("unreadable");
+    declare("ann", settings(2));
+    assertThat(plumb(0, "apply site.yml --prune")).doesNotContain("Warning");
+    assertThat(files()).contains("ann").doesNotContain("bob");
+    sh("! ls /var/lib/plumb/lost.*");
+  }
+
+  @Test
+  void takesNoUnrecordedChangeForDrift() throws IOException {
+    fill("true");
+    apply(settings(1));
+    declare(settings(2));
+    onFullDisk("apply site.yml");
+
+    declare(settings(1));
+
+    assertThat(plumb(2, "check site.yml")).doesNotContain("drift", "damaged");
+  }
+
+  @Test
+  void prunesNothingUntilThePlaybookOfTheLostRunIsAppliedAgain() throws IOException {
+    fill("true");
+    apply("shared", "own");
+    at.write("other.yml", play("all", settings(1), "shared"));
+    commit();
+    onFullDisk("apply other.yml");
+    apply("new");
+
+    assertThat(prune()).contains("other.yml could not be recorded");
+    assertThat(files()).contains("shared", "own");
+
+    plumb(0, "apply other.yml");
+    prune();
+    assertThat(files()).contains("shared").doesNotContain("own");
+  }
+
+  @Test
+  void takesNothingThatALostRunHasMadeForAnAddition() throws IOException {
+    fill("mkdir ~conf");
+    at.write("group_vars/all.yml", onHost("plumb_exclusive: {directories: [~conf]}"));
+    apply("conf/own");
+    at.write("../elsewhere.yml", play("all", settings(1), "conf/other"));
+    onFullDisk("apply " + top.resolve("elsewhere.yml"));
+
+    assertThat(prune()).contains("elsewhere.yml could not be recorded");
+    assertThat(top.resolve("h/conf/other")).exists();
+  }
+
+  @Test
+  void readsTheRecordThatAnOlderPlumbHasSetAside() throws IOException {
+    fill("true");
+    apply("ann", "bob", "eve");
+    sh("cd /var/lib/plumb; printf '1a2b call cut' >>managed; mv managed ~aside; true >managed");
+    apply("ann", "bob");
+    sh("mv ~aside /var/lib/plumb/managed.outdated");
+
+    assertThat(apply("ann", "bob")).doesNotContain("Warning");
+    apply("ann");
+
+    assertThat(prune()).contains("~eve", "an older plumb has applied something since");
+    assertThat(files()).contains("ann", "eve").doesNotContain("bob");
+  }
+
   @Test
   void warnsIfAHandlerCannotBeKept() throws IOException {
     fill(INODES, "{copy: {dest: ~other, content: x}, notify: restart}");

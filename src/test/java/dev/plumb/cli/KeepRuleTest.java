@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * {@code TeamLabTest} and {@code AdditionRulesTest} have the rules that this machine cannot show.
- */
+/** {@code TeamLabTest}, {@code FullDiskTest} and {@code AdditionRulesTest} have the other rules. */
 @Tag("slow")
 class KeepRuleTest extends TeamFixture {
 
@@ -33,6 +31,7 @@ class KeepRuleTest extends TeamFixture {
       mode = EnumSource.Mode.EXCLUDE,
       names = {
         "ONLY_BY_NAME",
+        "LOST_RUN",
         "UNIT_FILE_STAYS",
         "OTHER_CONNECTION",
         "REFUSED",

@@ -7,6 +7,8 @@ import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.engine.event.Event;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.ProjectDirectory;
+import dev.plumb.report.OutputFile;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,15 +46,19 @@ public final class RetryFile {
         Files.deleteIfExists(file);
         return Optional.empty();
       }
-      Files.write(ProjectDirectory.create("", environment).resolve("retry"), unfinished);
+      OutputFile.write(
+          ProjectDirectory.create("", environment).resolve("retry"),
+          false,
+          out -> out.write(Bytes.utf8(String.join("\n", unfinished) + "\n").toArray()));
       boolean narrows =
           !ended.hosts().keySet().stream().map(HostName::value).allMatch(unfinished::contains);
       // A run ends with one piece of advice. A script may look for it in any case.
       return Optional.of("To continue with the unfinished hosts only:\n    --limit @" + FILE)
           .filter(_ -> ended.notUndone().isEmpty() && (narrows || !environment.terminals().out()));
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The run counts more than this file, and its recap names the hosts.
-      return Optional.empty();
+      return Optional.of(FILE + " lists the hosts of an earlier run: " + e.getMessage() + ".")
+          .filter(_ -> Files.exists(file));
     }
   }
 

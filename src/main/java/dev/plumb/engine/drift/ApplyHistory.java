@@ -334,8 +334,8 @@ final class ApplyHistory {
     return Optional.ofNullable(latest.get(digest)).map(entries::get);
   }
 
-  boolean followsLastGap(String digest) {
-    return latest.getOrDefault(digest, -1) >= trusted;
+  boolean isAppliedFrom(int index, String digest) {
+    return latest.getOrDefault(digest, -1) >= index;
   }
 
   /** Returns whether another declaration was applied to a part that this one manages. */

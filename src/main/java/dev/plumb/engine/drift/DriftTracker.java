@@ -172,7 +172,10 @@ public final class DriftTracker {
 
   private RecordWriter writer(Owner owner) {
     return records.computeIfAbsent(
-        owner, _ -> new RecordWriter(owner.session(), owner.as(), reader, ledgers));
+        owner,
+        _ ->
+            new RecordWriter(
+                owner.session(), owner.as(), reader, ledgers, () -> new LostRuns(checkout())));
   }
 
   public synchronized LastApplied author() {
@@ -494,6 +497,24 @@ public final class DriftTracker {
     writer(owner).save(this::author, more);
   }
 
+  /** Returns the warnings about what could not be written. */
+  public List<Diagnostic> unwritten() {
+    return Stream.concat(
+            hostsWith(RecordWriter.NO_RECORD).map(LostRuns::ofRecord).stream(),
+            hostsWith(RecordWriter.NO_UNDO_LOG).map(LostRuns::ofUndoLog).stream())
+        .toList();
+  }
+
+  private Optional<String> hostsWith(String failure) {
+    return records.keySet().stream()
+        .filter(owner -> writer(owner).hasFailure(failure))
+        .flatMap(owner -> owner.session().target().stream())
+        .map(target -> target.host().value())
+        .distinct()
+        .sorted()
+        .reduce((hosts, next) -> hosts + ", " + next);
+  }
+
   /** Returns the logs of unfinished runs, as far as this run has read the records beside them. */
   public Map<Owner, List<String>> due(Set<HostName> hosts) {
     return notes(hosts, RecordWriter::due);
@@ -656,12 +677,23 @@ public final class DriftTracker {
         .findFirst();
   }
 
-  /** Returns whether applies that a record lacks have followed the last one of an entry. */
+  /** Returns whether an older plumb has applied something after the last apply of an entry. */
   public boolean hasGapAfter(Owner owner, LedgerEntry entry) {
     RecordDirectory stored = writer(owner).stored();
+    int gap = stored.file().afterOlder();
     return stored.hasNewerNotes()
-        || (stored.file().trusted() > 0
+        || (gap > 0
             && entry.uses().stream()
-                .noneMatch(use -> stored.record().followsLastGap(use.declaration())));
+                .noneMatch(use -> stored.record().isAppliedFrom(gap, use.declaration())));
+  }
+
+  /** Returns a playbook whose last apply a record lacks. */
+  public Optional<String> lostPlaybook(Owner owner) {
+    return writer(owner).lostRuns().stream().findFirst().map(LostRuns::playbook);
+  }
+
+  /** Notes that this run has applied its whole playbook, which replaces its lost runs. */
+  public void noteWholeApply(Owner owner) {
+    writer(owner).noteWholeApply();
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the holders in a ledger are to the playbook of a run on one host. Not thread-safe. */
 public final class Holders {
-  private static final String AD_HOC = "command line";
+  static final String AD_HOC = "command line";
 
   /** Another project can have thousands of entries, which a check should not parse. */
   private static final int SAMPLES = 20;

@@ -3,6 +3,7 @@ package dev.plumb.engine.drift;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -82,15 +83,29 @@ public final class Ledger {
 
   private static Map<String, String> lines(String record) {
     Map<String, String> found = new HashMap<>();
-    for (int at = record.indexOf(KIND); at >= 0; at = record.indexOf(KIND, at + 1)) {
-      int end = record.indexOf('\n', at);
-      String[] words =
-          record.substring(at + KIND.length(), end < 0 ? record.length() : end).split(" ");
-      if (words.length == 2 && words[0].contains(".")) {
-        found.put(words[0], words[1]);
+    for (String part : record.split(RecordLog.OUTDATED, -1)) {
+      // The runs that did not see the earlier part took what plumb had made for somebody else's.
+      Map<String, String> unseen = new HashMap<>(found);
+      for (int at = part.indexOf(KIND); at >= 0; at = part.indexOf(KIND, at + 1)) {
+        int end = part.indexOf('\n', at);
+        String[] words =
+            part.substring(at + KIND.length(), end < 0 ? part.length() : end).split(" ");
+        if (words.length == 2
+            && words[0].contains(".")
+            && !disowns(words[1], unseen.getOrDefault(words[0], GONE))) {
+          found.put(words[0], words[1]);
+          unseen.remove(words[0]);
+        }
       }
     }
     return found;
+  }
+
+  private static boolean disowns(String later, String earlier) {
+    return !earlier.equals(GONE)
+        && !later.equals(GONE)
+        && LedgerEntry.read(earlier).made().isPresent()
+        && LedgerEntry.read(later).made().isEmpty();
   }
 
   public static String thingOf(String key) {
@@ -247,7 +262,10 @@ public final class Ledger {
   /** Returns the entries that a write must add, to one of the hosts that share the ledger. */
   synchronized Map<String, String> beginWrite() {
     Map<String, String> texts = new LinkedHashMap<>();
-    unwritten.forEach(key -> texts.put(key, text(key)));
+    // If the write is cut short, an entry that moves to another key must not be gone from both.
+    unwritten.stream()
+        .sorted(Comparator.comparing(key -> text(key).equals(GONE)))
+        .forEach(key -> texts.put(key, text(key)));
     unwritten.clear();
     return texts;
   }

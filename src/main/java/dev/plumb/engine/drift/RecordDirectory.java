@@ -71,7 +71,7 @@ record RecordDirectory(
 
   private static RecordDirectory unusable(Diagnostic why) {
     return new RecordDirectory(
-        new RecordLog(List.of(), 0, true, RecordLog.NOW),
+        new RecordLog(List.of(), 0, 0, true, RecordLog.NOW),
         0,
         new ApplyHistory(List.of(), 0),
         new OlderNotes(""),

@@ -24,13 +24,16 @@ import java.util.zip.CRC32;
  * done BATCH                                        its begun calls have succeeded
  * thing KEY ENTRY                                   an entry of the {@link Ledger}
  * older                                             an older plumb has applied something
+ * older lost|outdated                               a write has failed; see record-gaps.sh
  * </pre>
  *
  * @param entries in the order in which they held on the host
  * @param trusted the index of the first entry after the last gap
+ * @param afterOlder the same without the gaps for which {@link LostRuns} names the playbook
  * @param lastBatch {@link #START} if there is none
  */
-record RecordLog(List<AppliedCall> entries, int trusted, boolean damaged, String lastBatch) {
+record RecordLog(
+    List<AppliedCall> entries, int trusted, int afterOlder, boolean damaged, String lastBatch) {
 
   static final String HEADER = "plumb_applied 2";
   static final String START = "0";
@@ -38,7 +41,12 @@ record RecordLog(List<AppliedCall> entries, int trusted, boolean damaged, String
   /** In place of a batch: the call held when its line was written. */
   static final String NOW = "-";
 
-  static final RecordLog NONE = new RecordLog(List.of(), 0, false, START);
+  static final RecordLog NONE = new RecordLog(List.of(), 0, 0, false, START);
+
+  /** Follows the part of a record that plumb 0.7 had set aside. */
+  static final String OUTDATED = checked("older outdated");
+
+  private static final String LOST = checked("older lost");
 
   private record Placed(int position, String batch, AppliedCall entry) {}
 
@@ -49,6 +57,7 @@ record RecordLog(List<AppliedCall> entries, int trusted, boolean damaged, String
     String batch = START;
     LastApplied by = null;
     int gap = 0;
+    int older = 0;
     boolean damaged = !text.startsWith(HEADER + "\n");
     int position = 0;
     for (String line : text.split("\n", -1)) {
@@ -80,12 +89,16 @@ record RecordLog(List<AppliedCall> entries, int trusted, boolean damaged, String
           }
           case "done" -> done.add(words[2]);
           case "thing" -> {}
-          case "older" -> gap = position;
+          case "older" -> {
+            gap = position;
+            older = line.equals(LOST) ? older : position;
+          }
           default -> throw new IllegalArgumentException("must be a line of the record");
         }
       } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
         damaged = true;
         gap = position;
+        older = position;
         by = null;
       }
       ends.put(batch, position);
@@ -93,6 +106,7 @@ record RecordLog(List<AppliedCall> entries, int trusted, boolean damaged, String
     placed.sort(Comparator.comparingInt(Placed::position));
     List<AppliedCall> entries = new ArrayList<>();
     int trusted = 0;
+    int afterOlder = 0;
     for (Placed each : placed) {
       AppliedCall entry = each.entry();
       entries.add(
@@ -100,8 +114,9 @@ record RecordLog(List<AppliedCall> entries, int trusted, boolean damaged, String
               ? new AppliedCall(entry.by(), AppliedCall.State.CHANGED, entry.declaration())
               : entry);
       trusted += each.position() < gap ? 1 : 0;
+      afterOlder += each.position() < older ? 1 : 0;
     }
-    return new RecordLog(entries, trusted, damaged, batch);
+    return new RecordLog(entries, trusted, afterOlder, damaged, batch);
   }
 
   private static Declaration declaration(String digest, String claimed, String findings) {
@@ -204,7 +219,7 @@ record RecordLog(List<AppliedCall> entries, int trusted, boolean damaged, String
             .append(call(entry.state(), NOW, entry.declaration()));
         by = entry.by();
       }
-      text.append(i + 1 == trusted ? older() + "\n" : "");
+      text.append(i + 1 == afterOlder ? older() + "\n" : i + 1 == trusted ? LOST + "\n" : "");
     }
     return text.toString();
   }

@@ -46,6 +46,11 @@ final class RecordReading {
     return linesAfter(ENDED);
   }
 
+  /** Returns the names of {@link LostRuns}. */
+  List<String> lost() {
+    return linesAfter("\n== lost ");
+  }
+
   private List<String> linesAfter(String heading) {
     List<String> names = new ArrayList<>();
     String text = text();

@@ -20,12 +20,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a run reads from and adds to the record of one user on one host. Thread-safe. */
 final class RecordWriter {
 
   private static final ShellScript WRITE = ShellScript.of(RecordWriter.class, "write-record.sh");
+
+  /** What the scripts print if a write fails. */
+  static final String NO_RECORD = "plumb: the record is unwritten";
+
+  static final String NO_UNDO_LOG = "plumb: the log for undo is unwritten";
 
   private final HostSession session;
   private final RunAs as;
@@ -42,12 +48,24 @@ final class RecordWriter {
   private boolean isOutdated;
   private boolean hasCalls;
   private String lastLine = "";
+  private final Supplier<LostRuns> lostRuns;
+  private final Set<String> failures = new HashSet<>();
+  private boolean declares;
+  private boolean isWholeApply;
+
+  /** The runs that a failed write of this one has named on the host. */
+  private final Set<String> ownLosses = new HashSet<>();
 
   /**
    * @param ledgers by machine and directory: the login user may be the one that tasks become
    */
   RecordWriter(
-      HostSession session, RunAs as, RecordReader reader, Map<List<Object>, Ledger> ledgers) {
+      HostSession session,
+      RunAs as,
+      RecordReader reader,
+      Map<List<Object>, Ledger> ledgers,
+      Supplier<LostRuns> lostRuns) {
+    this.lostRuns = lostRuns;
     this.reader = reader;
     this.ledgers = ledgers;
     this.session = session;
@@ -166,16 +184,23 @@ final class RecordWriter {
                     .withInput(Bytes.utf8(compacted))));
       }
     }
-    Map<String, String> things = ledger().beginWrite();
-    before.add(append(id, by, things, lines.toString()));
+    declares = true;
+    // On a full disk the entries wait for the last write. Each batch would repeat them all.
+    boolean isFull = failures.contains(NO_RECORD);
+    Map<String, String> things = isFull ? Map.of() : ledger().beginWrite();
+    before.add(append(RecordLog.run(id, by) + (isFull ? "" : entries(things)) + lines, List.of()));
     List<Step> after =
-        completes ? List.of(new Step.Run(WRITE.command("line", RecordLog.done(id)))) : List.of();
+        completes
+            ? List.of(new Step.Run(WRITE.command("line", name(), RecordLog.done(id))))
+            : List.of();
     boolean isWritten = false;
     try {
       StepResults results = session.send(batch, new Batch.Frame(before, after).around(inner));
-      ownBatch = id;
+      results.ofFrame().values().forEach(this::noteFailures);
+      boolean isRecorded = !failures.contains(NO_RECORD);
+      ownBatch = isRecorded ? id : ownBatch;
       isOutdated = true;
-      isWritten = !results.isLost();
+      isWritten = isRecorded && !results.isLost();
       if (isWritten) {
         unwritten.clear();
       }
@@ -189,44 +214,90 @@ final class RecordWriter {
   synchronized void save(Supplier<LastApplied> by, List<Step> more) {
     List<Step> steps = new ArrayList<>();
     Map<String, String> things = ledger == null ? Map.of() : ledger.beginWrite();
-    if ((isOutdated && !unwritten.isEmpty()) || !things.isEmpty()) {
-      steps.add(append(newBatch(), by.get(), things, lastLine));
-      unwritten.clear();
-    } else if (!lastLine.isEmpty()) {
-      steps.add(append(RecordLog.run(newBatch(), by.get()) + lastLine));
+    boolean hasEntries = (isOutdated && !unwritten.isEmpty()) || !things.isEmpty();
+    List<String> settled = settledRuns();
+    if (hasEntries || !lastLine.isEmpty() || !settled.isEmpty()) {
+      String lines = RecordLog.run(newBatch(), by.get()) + (hasEntries ? entries(things) : "");
+      steps.add(append(lines + lastLine, settled));
+      failures.remove(NO_RECORD);
     }
-    lastLine = "";
     steps.addAll(more);
-    boolean isWritten = steps.isEmpty() || write(steps);
+    boolean isWritten = (steps.isEmpty() || write(steps)) && !failures.contains(NO_RECORD);
+    if (isWritten) {
+      unwritten.removeIf(_ -> hasEntries);
+      lastLine = "";
+      ownLosses.clear();
+    }
     if (ledger != null) {
       ledger.endWrite(things, isWritten);
+    }
+  }
+
+  synchronized void noteWholeApply() {
+    isWholeApply = true;
+  }
+
+  /** Returns the runs that the record still lacks after this one. */
+  synchronized List<String> lostRuns() {
+    return snapshot().lost().stream()
+        .filter(name -> !(isWholeApply && lostRuns.get().replaces(name)))
+        .toList();
+  }
+
+  private List<String> settledRuns() {
+    List<String> earlier = snapshot == null ? List.of() : snapshot.lost();
+    return Stream.concat(
+            earlier.stream().filter(name -> isWholeApply && lostRuns.get().replaces(name)),
+            ownLosses.stream().filter(name -> !earlier.contains(name)))
+        .toList();
+  }
+
+  synchronized boolean hasFailure(String kind) {
+    return failures.contains(kind);
+  }
+
+  private void noteFailures(List<Exec> steps) {
+    for (Exec step : steps) {
+      if (step instanceof Exec.Exited exited) {
+        Stream.of(NO_RECORD, NO_UNDO_LOG).filter(exited.err()::contains).forEach(failures::add);
+      }
+    }
+    if (failures.contains(NO_RECORD)) {
+      ownLosses.add(name());
     }
   }
 
   /** Returns whether the steps have reached the host. */
   private boolean write(List<Step> steps) {
     try {
-      Exec last = session.executeWithoutLock(Cause.LAST_APPLIED, as, steps);
-      if (last instanceof Exec.Lost) {
+      List<Exec> ended = session.executeEachWithoutLock(Cause.LAST_APPLIED, as, steps);
+      if (ended.getLast() instanceof Exec.Lost) {
         // The connection may have ended since the last task. A repeated line does no harm.
-        last = session.executeWithoutLock(Cause.LAST_APPLIED, as, steps);
+        ended = session.executeEachWithoutLock(Cause.LAST_APPLIED, as, steps);
       }
-      return !(last instanceof Exec.Lost);
+      noteFailures(ended);
+      return !(ended.getLast() instanceof Exec.Lost);
     } catch (UnreachableException _) {
       // The changes are recorded. The next apply records what was in sync.
       return false;
     }
   }
 
-  private Step append(String id, LastApplied by, Map<String, String> things, String more) {
-    StringBuilder lines = new StringBuilder(RecordLog.run(id, by));
+  private String entries(Map<String, String> things) {
+    StringBuilder lines = new StringBuilder();
     unwritten.forEach(line -> lines.append(line.get()));
     things.forEach((key, entry) -> lines.append(RecordLog.thing(key, entry)));
-    return append(lines + more);
+    return lines.toString();
   }
 
-  private static Step append(String lines) {
-    return new Step.Run(WRITE.command("append", RecordLog.older()).withInput(Bytes.utf8(lines)));
+  private String name() {
+    return declares || hasCalls ? lostRuns.get().ownName() : LostRuns.HARMLESS;
+  }
+
+  private Step append(String lines, List<String> settled) {
+    List<String> words = new ArrayList<>(List.of("append", name(), RecordLog.older()));
+    words.addAll(settled);
+    return new Step.Run(WRITE.command(words.toArray(String[]::new)).withInput(Bytes.utf8(lines)));
   }
 
   private static String newBatch() {

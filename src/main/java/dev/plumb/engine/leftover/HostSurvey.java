@@ -60,6 +60,7 @@ public final class HostSurvey {
 
   /** Records what a whole apply has lacked. */
   public void noteDropped() {
+    records.keySet().forEach(applied::noteWholeApply);
     for (Holders record : records.values()) {
       for (Held own : record.own(coverage.things)) {
         boolean isDropped =
@@ -169,6 +170,7 @@ public final class HostSurvey {
     if (applied.hasGapAfter(owner, entry)) {
       doubts.add(KeepRule.OLDER_PLUMB.because());
     }
+    lostRuns().forEach(doubts::add);
     Candidate found = Candidate.ofRecord(owner, first.key(), entry);
     for (KeepRule.Reason doubt : doubts) {
       found = found.keptFor(doubt);
@@ -199,6 +201,12 @@ public final class HostSurvey {
         .filter(each -> applied.ledger(each).equals(applied.ledger(user)))
         .findFirst()
         .orElse(user);
+  }
+
+  private Stream<KeepRule.Reason> lostRuns() {
+    return records.keySet().stream()
+        .flatMap(user -> applied.lostPlaybook(user).stream())
+        .map(KeepRule.LOST_RUN::because);
   }
 
   private Stream<Held> holdersOf(String id) {
@@ -235,11 +243,15 @@ public final class HostSurvey {
       return Optional.empty();
     }
     return Optional.of(
-        holders.stream()
-            .flatMap(
-                each ->
-                    (each.is(Relation.OWN) ? doubtOfAge(each) : Optional.of(doubtOfHolder(each)))
-                        .stream())
+        Stream.concat(
+                holders.stream()
+                    .flatMap(
+                        each ->
+                            (each.is(Relation.OWN)
+                                    ? doubtOfAge(each)
+                                    : Optional.of(doubtOfHolder(each)))
+                                .stream()),
+                lostRuns())
             .toList());
   }
 

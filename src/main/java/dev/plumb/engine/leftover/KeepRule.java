@@ -68,8 +68,14 @@ public enum KeepRule {
       Strength.DOUBT,
       true,
       "an older plumb has applied something since",
-      "An older version of plumb, which does not record its resources, has applied something to the host since. That run may have declared it.",
+      "An older version of plumb, which does not record its resources, has applied something to the host since. That run may have declared it. A failed write of an unknown run counts the same.",
       "Name it with `--also`."),
+  LOST_RUN(
+      Strength.DOUBT,
+      true,
+      "an apply of %s could not be recorded, and may have declared it",
+      "The host's disk was full during that apply.",
+      "Free some space and apply that whole playbook again, or name it with `--also`. If the playbook is gone, delete its file `lost.*` beside the record."),
   DECLARED_ELSEWHERE(
       Strength.FIRM,
       false,
@@ -275,6 +281,7 @@ public enum KeepRule {
                 OTHER_HOLDER,
                 FORMER_HOLDER,
                 OLDER_PLUMB,
+                LOST_RUN,
                 DECLARED_ELSEWHERE,
                 LOGIN_UNKNOWN)
             .contains(this);

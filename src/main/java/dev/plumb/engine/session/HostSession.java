@@ -502,9 +502,14 @@ public final class HostSession {
   }
 
   /** Runs bookkeeping that other runs may run at the same time; returns how the last step ended. */
-  public synchronized Exec executeWithoutLock(Cause cause, RunAs as, List<Step> steps) {
+  public Exec executeWithoutLock(Cause cause, RunAs as, List<Step> steps) {
+    return executeEachWithoutLock(cause, as, steps).getLast();
+  }
+
+  /** As {@link #executeWithoutLock}, and returns how each step has ended. */
+  public synchronized List<Exec> executeEachWithoutLock(Cause cause, RunAs as, List<Step> steps) {
     Request request = new Request(as, steps, List.of());
-    return remote.within(Purpose.of(cause), () -> runner.run(remote, request)).steps().getLast();
+    return remote.within(Purpose.of(cause), () -> runner.run(remote, request)).steps();
   }
 
   /**

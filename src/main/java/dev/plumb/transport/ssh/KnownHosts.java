@@ -3,6 +3,7 @@ package dev.plumb.transport.ssh;
 import dev.plumb.remote.ssh.SshPatterns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -220,7 +221,14 @@ final class KnownHosts {
         ByteBuffer last = ByteBuffer.allocate(1);
         boolean unfinished = size > 0 && channel.read(last, size - 1) == 1 && last.get(0) != '\n';
         String text = (unfinished ? "\n" : "") + line + "\n";
-        channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)), size);
+        try {
+          Channels.newOutputStream(channel.position(size))
+              .write(text.getBytes(StandardCharsets.US_ASCII));
+        } catch (IOException e) {
+          // A part of a key would count as another key of the host.
+          channel.truncate(size);
+          throw e;
+        }
       }
     }
   }

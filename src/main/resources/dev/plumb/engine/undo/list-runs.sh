@@ -6,6 +6,8 @@ trust "$d/undo"
 for each in "$d"/undo/*; do
   [ -s "$each/run" ] || continue
   { IFS= read -r header; read -r end; read -r hosts; read -r failed; } <"$each/run"
+  # On a full disk, plumb 0.7 has written the end of a run without its header.
+  [ "$header" != finished ] || continue
   owner=
   [ ! -f "$each/owner" ] || IFS= read -r owner <"$each/owner"
   printf '%s\n' "$each" "$header" "$owner" "$hosts" "${failed:-${end:-open}}"

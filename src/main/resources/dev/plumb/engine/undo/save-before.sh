@@ -20,8 +20,9 @@ copy() {
   [ ! -s "$log_dir/size" ] || read -r used copies <"$log_dir/size"
   used=$((used + $1)) copies=$((copies + 1))
   [ $used -le MAX_BYTES ] || { say '! size'; return; }
+  # The file is not truncated: if it lost its numbers, the next copy would replace an earlier one.
   set -- /proc/self/fd/3 "$log_dir/$batch.$copies"
-  echo "$used $copies" >"$log_dir/size" && { cp -L --preserve=all -- "$@" 3<&3 || { cp -Lp -- "$@" && copy_access_list "$@"; } 3<&3; } && say "C ${2##*/}" && return
+  echo "$used $copies" 1<>"$log_dir/size" && { cp -L --preserve=all -- "$@" 3<&3 || { cp -Lp -- "$@" && copy_access_list "$@"; } 3<&3; } && say "C ${2##*/}" && return
   rm -f -- "$2"
   say '! space'
 }
@@ -89,7 +90,7 @@ trim() {
   for each; do
     shift
     kind=state
-    [ ! -s "$each/empty" ] || kind=empty
+    [ ! -s "$each/empty" ] && { [ -s "$each/run" ] || [ "$each" = "$log_dir" ]; } || kind=empty
     group=-
     [ ! -f "$each/owner" ] || read -r group _ <"$each/owner"
     case $group in - | "${owner%% *}") [ $kind != "$wanted" ] || set -- "$@" "$each" ;; esac
@@ -108,8 +109,8 @@ IFS= read -r owner
 if [ ! -s "$log_dir/run" ] || { [ "$4" = state ] && [ -s "$log_dir/empty" ]; }; then
   printf %s "${4#state}" >"$log_dir/empty"
   trim "$2" "$4" "$d"/undo/*."${1#*.}"
-  say "$owner" >"$log_dir/owner"
-  say "$header" >"$log_dir/run"
+  # A log without its header is not listed. One with a header has its owner too.
+  [ -s "$log_dir/run" ] || { printf '%s\n' "$owner" >"$log_dir/owner" && printf '%s\n' "$header" >"$log_dir/run"; } || { rm -f "$log_dir/run"; give_up; }
 fi
 cat && true >"$log_dir/pending" || give_up
 shift 4

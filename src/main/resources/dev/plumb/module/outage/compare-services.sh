@@ -8,7 +8,9 @@ since=$1 former=$2 young='' early='' watched=$d/young kept='' has_ended=''
 shift 2
 { [ -O "$d" ] && [ ! -h "$d" ]; } || watched=
 watch_later() (
-  [ -n "$watched" ] && rm -f "$watched" && [ -n "$1" ] && umask 077 && set -C && printf %s "$1" >"$watched"
+  [ -n "$watched" ] || exit 0
+  [ -n "$1" ] || exec rm -f "$watched"
+  umask 077 && set -C && printf %s "$1" >"$watched.$$" && mv -f "$watched.$$" "$watched" || rm -f "$watched.$$"
 ) 2>/dev/null
 # This run answers for the services that ran when it began. If it has replaced a process, the earlier run is not to blame.
 [ ! -O "$watched" ] || while IFS=' ' read -r process name run; do

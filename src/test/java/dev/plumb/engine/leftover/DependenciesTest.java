@@ -118,7 +118,7 @@ class DependenciesTest {
         .containsExactlyInAnyOrder(
             """
             TASK_NOT_RUN IN_WRITTEN_TREE UNCHECKED_PLAYBOOK PLAY_LEFT NEWER_COMMIT UNKNOWN_AGE
-            OTHER_HOLDER FORMER_HOLDER OLDER_PLUMB DECLARED_ELSEWHERE LOGIN_UNKNOWN
+            OTHER_HOLDER FORMER_HOLDER OLDER_PLUMB LOST_RUN DECLARED_ELSEWHERE LOGIN_UNKNOWN
             """
                 .split("\\s"));
   }

@@ -28,7 +28,7 @@ final class KeptDockerfile {
   private static final String KEEP =
       "# keep the Dockerfile of\n"
           + FOLDER
-          + "mkdir -p -- \"$d\" && umask 077 && cat >\"$d/$1\" || true";
+          + "mkdir -p -- \"$d\" && umask 077 && cat >\"$d/.$$\" && mv -f -- \"$d/.$$\" \"$d/$1\" || rm -f -- \"$d/.$$\" || true";
 
   private KeptDockerfile() {}
 

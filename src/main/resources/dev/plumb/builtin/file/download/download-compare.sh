@@ -35,6 +35,7 @@ compare() {
   # include builtin/archive/state-home.sh
   # include download-notes.sh
   read_note "$compared"
+  [ ! -e "$note_file.new" ] || noted_url=other noted_content=
   unchanged=CURRENT
   [ "$noted_url" ] || unchanged=UNNOTED
   # An undo brings back what a download has replaced. A later task can give the file that content too.

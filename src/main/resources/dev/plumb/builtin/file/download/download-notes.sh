@@ -2,6 +2,7 @@
 #
 # The first line of a note has the digest of the URL, the digest of the content, and "fetched" or "found". The others
 # have the digests of the contents that downloads have replaced. An undo of the file puts NOTE.restored beside it.
+# NOTE.new stays if the disk had no space for the note of a download from another URL.
 
 digest_of() { sha256sum <"$1" | cut -c 1-64; }
 
