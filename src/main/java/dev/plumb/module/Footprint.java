@@ -34,7 +34,7 @@ public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Reach 
   /** The footprint of a task that reads and writes nothing. */
   public static final Footprint NONE = new Footprint(List.of(), List.of(), Reach.NAMED_FILES);
 
-  /** The footprint of a module that declares none: a task may read and change anything. */
+  /** The footprint of a module that declares none: a task counts as a command. */
   public static final Footprint UNDECLARED = new Footprint(List.of(), List.of(), Reach.UNDECLARED);
 
   public Footprint {

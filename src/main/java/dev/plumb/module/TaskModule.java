@@ -63,7 +63,7 @@ public non-sealed interface TaskModule<S extends Record, T> extends PlumbModule<
   /**
    * Returns the paths, trees and named resources that a task reads and writes. Pure.
    *
-   * <p>By default, a task may read and change anything, so a check predicts little around it.
+   * <p>By default, a task is taken to read and change what its probe and its steps name.
    */
   default Footprint footprint(S spec) {
     return Footprint.UNDECLARED;

@@ -89,6 +89,11 @@ public record Command(
     return of(words);
   }
 
+  /** Returns the words after the program. */
+  public List<String> arguments() {
+    return words.subList(1, words.size());
+  }
+
   public Command withInput(Bytes newInput) {
     return new Command(words, mergeable, environment, folder, newInput, timeout);
   }

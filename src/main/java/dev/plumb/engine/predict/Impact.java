@@ -12,9 +12,11 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,7 @@ public final class Impact {
   private final Map<RemotePath, Set<Aspect>> changed = new LinkedHashMap<>();
   private final List<Change> changes;
   private final boolean onlyReads;
+  private final List<Command> questions;
   private final Optional<Object> file;
   private final Optional<?> state;
 
@@ -61,6 +64,7 @@ public final class Impact {
     footprint =
         state.map(found -> module.footprint(spec, found)).orElseGet(() -> module.footprint(spec));
     onlyReads = call.hasReadOnlyModule() || module.onlyReads(spec);
+    questions = isUndeclared() ? call.questions() : List.of();
     if (hasChanges() || state.isEmpty()) {
       findChanged(state.isPresent());
     }
@@ -182,14 +186,35 @@ public final class Impact {
     return !changes.isEmpty();
   }
 
-  /** Returns whether the task would or may change something. */
-  boolean mayChange() {
-    return hasChanges()
-        || (state.isEmpty()
-            && !onlyReads
-            && (footprint.reach() != Footprint.Reach.NAMED_FILES
-                || !changed.isEmpty()
-                || footprint.resources().stream().anyMatch(use -> !use.needs())));
+  private boolean isUndeclared() {
+    return footprint.reach() == Footprint.Reach.UNDECLARED;
+  }
+
+  boolean mayChangeWithoutFootprint() {
+    return isUndeclared() && (hasChanges() || (state.isEmpty() && !onlyReads));
+  }
+
+  /** Returns the questions of a module without a footprint. */
+  List<Command> questions() {
+    return questions;
+  }
+
+  /** Returns the arguments of the steps, and the paths that the {@link #questions} name. */
+  List<String> named() {
+    List<String> named = new ArrayList<>();
+    for (Command question : questions) {
+      UnplannedTasks.words(question.arguments())
+          .filter(word -> word.startsWith("/"))
+          .forEach(named::add);
+    }
+    for (Step step : steps()) {
+      if (step instanceof Step.Run(Command command)) {
+        named.addAll(command.arguments());
+      } else if (step instanceof Step.Write write) {
+        named.add(write.path().value());
+      }
+    }
+    return named;
   }
 
   /** Returns the new texts of files. */
@@ -295,7 +320,7 @@ public final class Impact {
 
   /** Returns whether its steps change only what tasks share, as a reload of systemd does. */
   boolean leavesOwnThings() {
-    return footprint.reach() != Footprint.Reach.UNDECLARED
+    return !isUndeclared()
         && changed.isEmpty()
         && footprint.resources().stream()
             .filter(ResourceUse::manages)

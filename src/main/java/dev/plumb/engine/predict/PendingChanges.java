@@ -181,7 +181,6 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   /** Adds a resource that a task without a footprint would or may change. */
   public synchronized void add(TaskInstance task, ResourceUse use) {
     resources.add(task, use);
-    unplanned.addChange(task);
   }
 
   /** Adds a task whose paths are unknown, but expected at or below those in these texts. */
@@ -204,8 +203,12 @@ public final class PendingChanges implements ShowsVersions.Earlier {
         .filter(word -> !word.startsWith("/dev/"))
         .flatMap(
             word -> (word.startsWith("/") ? findForPath(word) : resources.findNamed(word)).stream())
-        .findFirst()
-        .or(unplanned::findWithoutFootprint);
+        .findFirst();
+  }
+
+  /** Returns an earlier task without a footprint that has asked the same question. */
+  public synchronized Optional<Dependency> findForAnswer(Command question) {
+    return unplanned.findAnswer(question);
   }
 
   /** Returns the pending change of the settings of a program that a query runs. */
@@ -250,12 +253,10 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   public synchronized void add(Impact impact, boolean onPendingContent) {
     resources.add(impact);
     addCommands(impact);
-    if (impact.mayChange()) {
-      unplanned.addChange(impact.task());
-      if (impact.footprint().reach() == Footprint.Reach.UNDECLARED) {
-        unplanned.addWithoutFootprint(impact.task());
-        opaque.add(impact.task());
-      }
+    if (impact.mayChangeWithoutFootprint()) {
+      unplanned.add(impact.task(), impact.named());
+      unplanned.addAnswers(impact.task(), impact.questions());
+      opaque.add(impact.task());
     }
     if (impact.installsPackages()) {
       opaque.add(impact.task());

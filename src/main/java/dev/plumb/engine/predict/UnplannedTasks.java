@@ -5,8 +5,10 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.remote.Command;
 import dev.plumb.shell.SimpleCommand;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -16,33 +18,24 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The tasks of a check that have no plan to show what they change: commands, and tasks with unknown
- * arguments. Each is taken to change the paths and resources that it names. A task without a
- * footprint may read and change anything.
+ * The tasks of a check that do not show what they change: commands, tasks with unknown arguments,
+ * and modules without a footprint. Each is taken to change the paths and resources that it names.
  */
 final class UnplannedTasks {
   private final NavigableMap<String, TaskInstance> byWord = new TreeMap<>();
 
   private final Map<String, TaskInstance> byTree = new TreeMap<>();
 
-  /** The last task that would or may change something, with or without a plan. */
-  private Optional<TaskInstance> last = Optional.empty();
+  private final Map<Command, TaskInstance> byQuestion = new HashMap<>();
 
-  private Optional<TaskInstance> withoutFootprint = Optional.empty();
-
-  /** Notes a task that would or may change the host. */
-  void addChange(TaskInstance task) {
-    last = Optional.of(task);
+  /** Adds a task that changes the answers to its own questions. */
+  void addAnswers(TaskInstance task, List<Command> questions) {
+    questions.forEach(question -> byQuestion.put(question, task));
   }
 
-  void addWithoutFootprint(TaskInstance task) {
-    withoutFootprint = Optional.of(task);
-  }
-
-  /** Returns a task that may change anything. */
-  Optional<Dependency> findWithoutFootprint() {
-    return withoutFootprint.map(
-        task -> new Dependency(task, "may change anything, as its module has no footprint"));
+  Optional<Dependency> findAnswer(Command question) {
+    return Optional.ofNullable(byQuestion.get(question))
+        .map(task -> new Dependency(task, "may change what the same probe finds"));
   }
 
   /** Adds a task that may change anything at or below the paths in these texts. */
@@ -68,7 +61,6 @@ final class UnplannedTasks {
   }
 
   void add(TaskInstance task, List<String> texts) {
-    addChange(task);
     words(texts).forEach(word -> byWord.put(word, task));
   }
 
@@ -79,11 +71,6 @@ final class UnplannedTasks {
 
   /** Returns a task that names what another one depends on. */
   Optional<Dependency> find(Footprint footprint) {
-    if (footprint.reach() == Footprint.Reach.UNDECLARED) {
-      return last.map(
-          task -> new Dependency(task, "may change what this module without a footprint reads"));
-    }
-    boolean usesHost = !footprint.paths().isEmpty() || !footprint.resources().isEmpty();
     Stream<String> paths =
         footprint.paths().stream()
             .filter(use -> use.access() != PathUse.Access.AFFECTS)
@@ -96,8 +83,7 @@ final class UnplannedTasks {
         footprint.resources().stream()
             .filter(ResourceUse::manages)
             .flatMap(use -> names(use.resource()));
-    return find(Stream.concat(paths, resources))
-        .or(() -> findWithoutFootprint().filter(_ -> usesHost));
+    return find(Stream.concat(paths, resources));
   }
 
   /** Returns the words that stand for a resource: a unit is also named without its type. */

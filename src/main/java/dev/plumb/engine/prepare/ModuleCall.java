@@ -162,6 +162,11 @@ public record ModuleCall<S extends Record, T>(
         .isEmpty();
   }
 
+  /** Returns the commands of the probe. */
+  public List<Command> questions() {
+    return probe().questions();
+  }
+
   /** Returns whether the call ends the play on its host, as the playbook intends. */
   public boolean endsPlay() {
     return planWithoutProbing().filter(Plan.Blocked.class::isInstance).isPresent()

@@ -177,15 +177,11 @@ final class ModuleCheck<S extends Record, T> {
         if (step instanceof Step.Run(Command command) && written.neverChanges()) {
           validations.addUnchanging(task, session, command);
         } else if (step instanceof Step.Run(Command command)) {
-          pending.addUnplanned(call.instance(), arguments(command));
+          pending.addUnplanned(call.instance(), command.arguments());
           validations.addUnplanned(task, session, command.words());
         }
       }
     }
-  }
-
-  private static List<String> arguments(Command command) {
-    return command.words().subList(1, command.words().size());
   }
 
   /** Returns the outcome of a query whose output an earlier task may change. */
@@ -215,14 +211,21 @@ final class ModuleCheck<S extends Record, T> {
             .flatMap(
                 question ->
                     pending
-                        .findForQuery(arguments(question))
+                        .findForQuery(question.arguments())
+                        .or(() -> pending.findForAnswer(question))
                         .or(() -> pending.findForProgram(question.words()))
                         .stream())
             .findFirst();
   }
 
-  /** Returns the pending change of what a guard of a command, such as {@code unless}, names. */
-  private Optional<Dependency> findForGuards() {
+  /**
+   * Returns the pending change of what a probe names where no footprint has it: in a module without
+   * one, or in a guard of a command, such as {@code unless}.
+   */
+  private Optional<Dependency> findForProbe() {
+    if (call.footprint().reach() == Footprint.Reach.UNDECLARED) {
+      return findForQuestions(call.probe().questions());
+    }
     return call.query() == Query.NONE && call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
         ? findForQuestions(call.probe().questions().stream().filter(Command::isUnshared).toList())
         : Optional.empty();
@@ -377,7 +380,7 @@ final class ModuleCheck<S extends Record, T> {
       case Plan.InSync<T> _ ->
           pending
               .findForInSync(impact, onPendingContent)
-              .or(this::findForGuards)
+              .or(this::findForProbe)
               .map(dependency -> outdated(dependency, state))
               .orElseGet(() -> inSync(state, impact, onPendingContent));
       // The task has no other change, unless its own things depend on an earlier task.
@@ -389,6 +392,7 @@ final class ModuleCheck<S extends Record, T> {
       case Plan.Needed<T> needed ->
           pending
               .findForChanges(impact, onPendingContent, assumed)
+              .or(this::findForProbe)
               .map(dependency -> preview(unknownAfter(dependency), impact))
               .orElseGet(
                   () ->
@@ -410,7 +414,7 @@ final class ModuleCheck<S extends Record, T> {
               ? notRun()
               : pending
                   .findForAction(impact, onPendingContent)
-                  .or(this::findForGuards)
+                  .or(this::findForProbe)
                   .map(dependency -> preview(unknownAfter(dependency), impact))
                   .orElseGet(
                       () ->

@@ -49,15 +49,15 @@ class FootprintsTest {
   }
 
   @Test
-  void coverEverythingForAModuleThatDeclaresNone() throws IOException {
+  void followFromTheCommandsOfAModuleThatDeclaresNone() throws IOException {
     assertThat(check(FootprintsTest::undeclared, "target"))
         .containsExactly(
             "change changed",
             "read unknown",
             "line unknown",
             "same unknown",
-            "unrelated unknown",
-            "remove unknown",
+            "unrelated ok",
+            "remove changed",
             "restore unknown");
   }
 
@@ -70,11 +70,15 @@ class FootprintsTest {
           notice: {target: DIR/a, text: old}    | notice: {target: DIR/b, text: new}     | ok changed
           notice: {target: DIR/a, text: new}    | debug: {msg: a}                        | changed ok
           slurp: {src: DIR/a}                   | notice: {target: DIR/a, text: old}     | ok ok
-          notice: {target: DIR/a, text: new}    | copy: {dest: DIR/b, content: ""}       | changed unknown
+          notice: {target: DIR/a, text: new}    | copy: {dest: DIR/b, content: ""}       | changed changed
+          notice: {target: DIR/a, text: new}    | notice: {target: DIR/b, text: new}     | changed changed
+          notice: {target: DIR/a, text: new}    | notice: {target: DIR/a, text: old}     | changed unknown
+          shell: echo >DIR/b                    | notice: {target: DIR/a, text: old}     | unknown ok
           file: {path: DIR/a, state: absent}    | notice: {target: DIR/a, text: old}     | changed unknown
           shell: echo >DIR/a                    | notice: {target: DIR/a, text: old}     | unknown unknown
           """)
-  void areMissedOnlyAfterAChange(String first, String second, String statuses) throws IOException {
+  void areMissedOnlyAfterAChangeOfTheSameThing(String first, String second, String statuses)
+      throws IOException {
     buildJar(undeclared(Files.readString(SOURCE)));
     Files.writeString(directory.resolve("a"), "*** old ***\n");
     Files.writeString(
