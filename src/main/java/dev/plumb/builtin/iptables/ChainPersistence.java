@@ -5,6 +5,7 @@ import dev.plumb.change.FileText;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.TextFile;
+import dev.plumb.host.text.UnitText;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -109,10 +110,10 @@ record ChainPersistence(TextFile rules, TextFile unit, Enabled enabled) {
   List<Change> changes(IptablesChainSpec spec) {
     List<Change> changes = new ArrayList<>();
     ChainPersistence wanted = wanted(spec);
-    if (!rules.equals(wanted.rules)) {
+    if (differ(rules, wanted.rules)) {
       changes.add(rules(spec, wanted.rules));
     }
-    if (!unit.equals(wanted.unit)) {
+    if (differ(unit, wanted.unit)) {
       changes.add(
           Change.of(
                   "persisted unit",
@@ -127,6 +128,12 @@ record ChainPersistence(TextFile rules, TextFile unit, Enabled enabled) {
           Change.of("persisted unit enabled", "no", "yes", Step.run("systemctl", "enable", NAME)));
     }
     return changes;
+  }
+
+  private static boolean differ(TextFile found, TextFile wanted) {
+    return found instanceof TextFile.Present one && wanted instanceof TextFile.Present other
+        ? !UnitText.meanTheSame(one.text(), other.text())
+        : !found.equals(wanted);
   }
 
   private Change rules(IptablesChainSpec spec, TextFile wanted) {

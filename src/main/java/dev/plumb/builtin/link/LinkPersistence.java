@@ -2,6 +2,7 @@ package dev.plumb.builtin.link;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
+import dev.plumb.host.text.UnitText;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -104,7 +105,7 @@ record LinkPersistence(
         .forEach(
             (path, text) -> {
               String found = files.get(path);
-              if (!text.equals(found)) {
+              if (found == null || !UnitText.meanTheSame(text, found)) {
                 changes.add(writeChange(path, Optional.ofNullable(found), text));
               }
             });

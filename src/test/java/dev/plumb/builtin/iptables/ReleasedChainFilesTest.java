@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.ModuleHarness;
-import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** A host with the files of the first release keeps its rules. */
+/** A host with the files of the first release is in sync, so its task notifies no handler. */
 class ReleasedChainFilesTest {
 
   private static String sample(String name) throws IOException {
@@ -19,7 +18,7 @@ class ReleasedChainFilesTest {
   }
 
   @Test
-  void writesBothFilesAgain() throws IOException {
+  void rewritesNeitherUnitNorRules() throws IOException {
     IptablesChainSpec spec = ModuleHarness.of(new IptablesChainModule()).read("{chain: INPUT}");
     String rules =
         "# Kept by plumb, module iptables_chain.\n"
@@ -30,9 +29,9 @@ class ReleasedChainFilesTest {
             new TextFile.Present(Bytes.utf8(sample("plumb-iptables.service"))),
             ChainPersistence.Enabled.YES);
 
-    assertThat(found.changes(spec).stream().flatMap(change -> change.steps().stream()))
-        .filteredOn(step -> !(step instanceof Step.Write))
-        .containsExactly(
-            Step.run("mkdir", "-p", "/etc/plumb/iptables"), Step.run("systemctl", "daemon-reload"));
+    assertThat(found.changes(spec)).isEmpty();
+    TextFile disabled = new TextFile.Present(Bytes.utf8(rules.replace("\nCOMMIT", "\n#COMMIT")));
+    assertThat(new ChainPersistence(disabled, found.unit(), found.enabled()).changes(spec))
+        .hasSize(1);
   }
 }

@@ -2,7 +2,6 @@ package dev.plumb.builtin.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.change.Change;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import java.io.IOException;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A host with the files of the first release keeps its links. */
+/** A host with the files of the first release is in sync. */
 class ReleasedLinkFilesTest {
 
   private static String sample(String name) throws IOException {
@@ -20,7 +19,7 @@ class ReleasedLinkFilesTest {
   }
 
   @Test
-  void writesTheFilesAgainAndRemovesNone() throws IOException {
+  void rewritesOnlyWhatDiffersInMoreThanItsWording() throws IOException {
     String batch = "/etc/plumb/links/10-a.ip";
     String shown =
         "unit\nenabled\n=%s\n%s=%s\n# Kept by plumb.\nnetns add a\n"
@@ -34,7 +33,7 @@ class ReleasedLinkFilesTest {
             found.changes(
                 Map.of(LinkFiles.UNIT_PATH, LinkFiles.UNIT, batch, header + "netns add a\n"),
                 _ -> true))
-        .extracting(Change::after)
-        .containsExactly("as specified", "as specified");
+        .isEmpty();
+    assertThat(found.changes(Map.of(batch, header + "netns add b\n"), batch::equals)).hasSize(1);
   }
 }
