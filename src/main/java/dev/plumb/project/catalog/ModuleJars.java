@@ -104,7 +104,7 @@ public final class ModuleJars {
         problems.addError(
             "Module jar is for another plumb",
             named.place(),
-            "%s uses what this version of plumb lacks:\n    %s\nTake the upgrade steps in CHANGELOG.md, and build the jar against this version."
+            "%s uses what this version of plumb lacks:\n    %s\nRemove these from its source, and build the jar against this version. A footprint replaces a ModuleTrait; the upgrade steps in CHANGELOG.md have the other replacements."
                 .formatted(jar, String.join("\n    ", missing)));
         return;
       }
