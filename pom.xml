@@ -49,7 +49,6 @@
     <errorprone.version>2.45.0</errorprone.version>
     <freemarker.version>2.3.35</freemarker.version>
     <googleJavaFormat.version>1.28.0</googleJavaFormat.version>
-    <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>2.23.1</jackson.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -92,11 +91,6 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
       <version>${compress.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.github.seancfoley</groupId>
-      <artifactId>ipaddress</artifactId>
-      <version>${ipaddress.version}</version>
     </dependency>
     <dependency>
       <groupId>com.hierynomus</groupId>

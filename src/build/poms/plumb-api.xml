@@ -32,11 +32,5 @@
       <artifactId>snakeyaml</artifactId>
       <version>${snakeyaml.version}</version>
     </dependency>
-    <!-- Behind dev.plumb.value.IpNetwork. -->
-    <dependency>
-      <groupId>com.github.seancfoley</groupId>
-      <artifactId>ipaddress</artifactId>
-      <version>${ipaddress.version}</version>
-    </dependency>
   </dependencies>
 </project>

@@ -47,8 +47,13 @@ class ApiTest {
           .onlyDependOnClassesThat(
               resideInAnyPackage(API)
                   .or(resideInAnyPackage("java..", "org.jspecify.."))
-                  // Behind JsonReader, JsonWriter and TextDiff; no signature shows them.
-                  .or(resideInAnyPackage("com.fasterxml.jackson.core..", "com.github.difflib..")));
+                  // Behind JsonReader, JsonWriter, TextDiff and TextDecoder; no signature shows
+                  // them.
+                  .or(
+                      resideInAnyPackage(
+                          "com.fasterxml.jackson.core..",
+                          "com.github.difflib..",
+                          "org.yaml.snakeyaml.reader..")));
 
   @ArchTest
   static final ArchRule librariesStayBehindTheirFacade =

@@ -1,12 +1,12 @@
 package dev.plumb.value;
 
-import inet.ipaddr.AddressStringParameters.RangeParameters;
-import inet.ipaddr.IPAddress;
-import inet.ipaddr.IPAddressString;
-import inet.ipaddr.IPAddressStringParameters;
-import inet.ipaddr.ipv4.IPv4Address;
-import inet.ipaddr.ipv6.IPv6Address;
 import java.math.BigInteger;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.util.Comparator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An IP address with the length of its network's prefix. Equal addresses have one text form, that
@@ -24,61 +24,37 @@ public record IpNetwork(BigInteger address, int prefix, int bits) {
    */
   public static IpNetwork of(String text) {
     String[] parts = text.split("/", 2);
-    IPAddress address = Syntax.parse(parts[0], text);
-    int bits = address.getBitCount();
-    Integer prefix =
-        parts.length == 1
-            ? Integer.valueOf(bits)
-            : parts[1].matches("\\d{1,9}")
-                ? Integer.valueOf(parts[1])
-                : parts[1].contains(":")
-                    ? null
-                    : Syntax.parse(parts[1], text).getBlockMaskPrefixLength(true);
-    if (prefix == null || prefix > bits) {
-      throw invalid(text);
-    }
-    return new IpNetwork(address.getValue(), prefix, bits);
-  }
-
-  /** Single addresses in their usual forms. Only a run that reads one loads the library. */
-  private static final class Syntax {
-    private static final IPAddressStringParameters PLAIN =
-        new IPAddressStringParameters.Builder()
-            .allowEmpty(false)
-            .allowAll(false)
-            .allowSingleSegment(false)
-            .allowPrefix(false)
-            .allowMask(false)
-            .allow_inet_aton(false)
-            .getIPv4AddressParametersBuilder()
-            .allowBinary(false)
-            .getParentBuilder()
-            .setRangeOptions(RangeParameters.NO_RANGE)
-            .getIPv6AddressParametersBuilder()
-            .allowZone(false)
-            .allowBase85(false)
-            .allowBinary(false)
-            .getParentBuilder()
-            .toParams();
-
-    static IPAddress parse(String address, String whole) {
-      IPAddress parsed = new IPAddressString(address, PLAIN).getAddress();
-      // The library ignores white space around an address.
-      if (parsed == null || !address.equals(address.trim())) {
-        throw invalid(whole);
+    try {
+      int bits = parts[0].contains(":") ? 128 : 32;
+      int prefix = parts.length == 1 ? bits : prefix(parts[1]);
+      if (prefix >= 0 && prefix <= bits) {
+        return new IpNetwork(bits == 32 ? v4(parts[0]) : v6(parts[0]), prefix, bits);
       }
-      return parsed;
+    } catch (IllegalArgumentException _) {
+      // The message below has the whole text.
     }
-
-    static String format(IpNetwork of) {
-      return (of.isV6() ? new IPv6Address(of.address) : new IPv4Address(of.address.intValue()))
-          .toCanonicalString();
-    }
+    throw new IllegalArgumentException(
+        "must be an address or network such as \"192.0.2.0/24\", but was \"" + text + "\"");
   }
 
-  private static IllegalArgumentException invalid(String text) {
-    return new IllegalArgumentException(
-        "must be an address or network such as \"192.0.2.0/24\", but was \"" + text + "\"");
+  /** Returns -1 for a netmask with gaps. */
+  private static int prefix(String text) {
+    return text.matches("\\d+")
+        ? Integer.parseInt(text)
+        : isContiguous(v4(text)) ? v4(text).bitCount() : -1;
+  }
+
+  /** The JDK would also accept short forms such as 10.1. */
+  private static BigInteger v4(String text) {
+    return new BigInteger(
+        1, Inet4Address.ofLiteral(text.matches("(\\d+\\.){3}\\d+") ? text : "").getAddress());
+  }
+
+  /** The JDK would also accept brackets and zones, and returns ::ffff:192.0.2.1 as IPv4. */
+  private static BigInteger v6(String text) {
+    byte[] bytes =
+        Inet6Address.ofLiteral(text.matches("[\\p{XDigit}:.]+") ? text : "").getAddress();
+    return new BigInteger(1, bytes).or(BigInteger.valueOf(bytes.length == 4 ? 0xffffL << 32 : 0));
   }
 
   /** Returns whether an IPv4 netmask has no gaps, and thus a prefix length. */
@@ -114,7 +90,23 @@ public record IpNetwork(BigInteger address, int prefix, int bits) {
 
   /** The address without the prefix length. */
   public String addressText() {
-    return Syntax.format(this);
+    int width = isV6() ? 16 : 8;
+    String full =
+        IntStream.range(0, bits / width)
+            .map(i -> address.shiftRight(bits - width * (i + 1)).intValue() & (1 << width) - 1)
+            .mapToObj(part -> Integer.toString(part, isV6() ? 16 : 10))
+            .collect(Collectors.joining(isV6() ? ":" : "."));
+    // The JDK does not leave out the first of the longest runs of zero groups.
+    return Pattern.compile("\\b0(:0)+\\b")
+        .matcher(full)
+        .results()
+        .max(Comparator.comparingInt(run -> run.end() - run.start()))
+        .map(
+            run ->
+                full.substring(0, Math.max(run.start() - 1, 0))
+                    + "::"
+                    + full.substring(Math.min(run.end() + 1, full.length())))
+        .orElse(full);
   }
 
   @Override

@@ -22,7 +22,7 @@ class LoadedClassesTest {
    */
   private static final String RARE =
       ".* (org[.]bouncycastle|io[.]nats|io[.]prometheus|com[.]sun[.]net[.]httpserver"
-          + "|dev[.]plumb[.](fleet|tool[.]watch))[.].*";
+          + "|org[.]apache[.]commons[.]compress|dev[.]plumb[.](fleet|tool[.]watch))[.].*";
 
   @Test
   void aRunOverSshLoadsNoLibraryThatItDoesNotNeed(@TempDir Path folder) throws Exception {

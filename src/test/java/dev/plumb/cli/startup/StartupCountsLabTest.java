@@ -107,6 +107,7 @@ class StartupCountsLabTest {
     assertThat(apply("-XX:AOTMode=on"))
         .contains(
             "net.schmizz.sshj.SSHClient " + FROM_THE_CACHE,
+            "org.apache.commons.compress.archivers.tar.TarArchiveOutputStream " + FROM_THE_CACHE,
             "dev.plumb.engine.PlayRun " + FROM_THE_CACHE);
   }
 

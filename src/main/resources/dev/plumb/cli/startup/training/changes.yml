@@ -13,7 +13,7 @@
       loop: [a, b]
     - copy: {dest: "${own}/release", content: "${release}\n", mode: "0644"}
       notify: restart
-    - copy: {src: "${playbook_dir}/bin/", dest: "${own}/tree/"}
+    - copy: {src: "${playbook_dir}/ansible/", dest: "${own}/tree/"}
     - command: "true"
   handlers:
     - name: restart
