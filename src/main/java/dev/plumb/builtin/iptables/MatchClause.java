@@ -30,6 +30,8 @@ enum MatchClause {
   SOURCE_PORTS("--sports", "multiport"),
   DESTINATION_PORTS("--dports", "multiport"),
   CTSTATE("--ctstate", "conntrack"),
+  CTORIGDST("--ctorigdst", "conntrack"),
+  CTORIGDSTPORT("--ctorigdstport", "conntrack"),
   MAC_SOURCE("--mac-source", "mac"),
   SRC_RANGE("--src-range", "iprange"),
   DST_RANGE("--dst-range", "iprange"),
@@ -147,7 +149,7 @@ enum MatchClause {
   boolean isNormalForm(String value) {
     return switch (this) {
       case PROTOCOL -> value.matches("!?(tcp|udp|icmp|ipv6-icmp)");
-      case SOURCE_PORT, DESTINATION_PORT, SOURCE_PORTS, DESTINATION_PORTS ->
+      case SOURCE_PORT, DESTINATION_PORT, SOURCE_PORTS, DESTINATION_PORTS, CTORIGDSTPORT ->
           // iptables-save leaves out a range of all ports, and prints a range of one port as that
           // port.
           Stream.of(value.replace("!", "").split(","))
@@ -161,7 +163,8 @@ enum MatchClause {
       case REJECT_WITH -> value.matches("icmp6?-port-unreachable|tcp-reset");
       case SOURCE, DESTINATION, FRAGMENT, TCP_FLAGS, MAC_SOURCE, CTSTATE, COMMENT, JUMP, GOTO ->
           true;
-      case SRC_RANGE,
+      case CTORIGDST,
+          SRC_RANGE,
           DST_RANGE,
           MATCH_SET,
           LIMIT,
@@ -186,12 +189,12 @@ enum MatchClause {
       return "!" + normalize(text.substring(1));
     }
     return switch (this) {
-      case SOURCE, DESTINATION -> normalizeNetwork(text);
+      case SOURCE, DESTINATION, CTORIGDST -> normalizeNetwork(text);
       case PROTOCOL -> {
         String name = text.toLowerCase(Locale.ROOT);
         yield PROTOCOLS.getOrDefault(name, name);
       }
-      case SOURCE_PORT, DESTINATION_PORT, SOURCE_PORTS, DESTINATION_PORTS ->
+      case SOURCE_PORT, DESTINATION_PORT, SOURCE_PORTS, DESTINATION_PORTS, CTORIGDSTPORT ->
           Stream.of(text.split(","))
               .map(MatchClause::normalizePorts)
               .collect(Collectors.joining(","));

@@ -123,7 +123,8 @@ record Packet(
             examined.stream().allMatch(flag -> flags.contains(flag) == set.contains(flag)));
       }
       case FRAGMENT, ICMP_TYPE, ICMPV6_TYPE -> Match.NO;
-      case MATCH_SET, UID_OWNER, GID_OWNER, LIMIT, LIMIT_BURST -> Match.MAYBE;
+      case CTORIGDST, CTORIGDSTPORT, MATCH_SET, UID_OWNER, GID_OWNER, LIMIT, LIMIT_BURST ->
+          Match.MAYBE;
       case COMMENT,
           JUMP,
           GOTO,

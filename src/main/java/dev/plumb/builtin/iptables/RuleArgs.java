@@ -90,7 +90,11 @@ record RuleArgs(
         Optional<String> gateway,
     @Arg(doc = "With jump DSCP: the value to set.", example = "\"8\"") Optional<String> setDscpMark,
     @Arg(doc = "With jump DSCP: the class to set.", example = "AF41")
-        Optional<String> setDscpMarkClass) {
+        Optional<String> setDscpMarkClass,
+    @Arg(doc = "The destination before NAT.", example = "192.0.2.8")
+        Optional<RuleValues.Network> ctorigdst,
+    @Arg(doc = "The destination port before NAT, or a range.", example = "\"8080\"")
+        Optional<RuleValues.Ports> ctorigdstport) {
 
   RuleArgs {
     jump = jump.filter(target -> !target.isEmpty());
@@ -186,6 +190,8 @@ record RuleArgs(
     put(parts, MatchClause.GID_OWNER, gidOwner);
     put(parts, MatchClause.MATCH_SET, matchSet.map(name -> name + " " + matchSetFlags));
     put(parts, MatchClause.CTSTATE, joined(ctstate));
+    put(parts, MatchClause.CTORIGDST, ctorigdst);
+    put(parts, MatchClause.CTORIGDSTPORT, ctorigdstport);
     put(parts, MatchClause.COMMENT, comment);
     put(parts, MatchClause.JUMP, jump);
     put(parts, MatchClause.GOTO, goTo);

@@ -377,7 +377,7 @@ class IptablesChainModuleTest {
             + " chain: INPUT, FORWARD, OUTPUT.");
     chain.rejects(
         "{chain: INPUT, rules: [{sorce: 192.0.2.1, jump: DROP}, {source: node1, jump: DROP}]}",
-        "Unknown argument: The rule has no argument \"sorce\". Valid arguments: comment, ctstate,"
+        "Unknown argument: The rule has no argument \"sorce\". Valid arguments: comment, ctorigdst, ctorigdstport, ctstate,"
             + " destination, destination_port, destination_ports, dst_range, fragment, gateway,"
             + " gid_owner, go_to, icmp_type, in_interface, jump, limit, limit_burst, log_level,"
             + " log_prefix, mac_source, match, match_set, match_set_flags, out_interface, protocol,"
