@@ -50,12 +50,6 @@ cluster:
     base_image_source: import
     base_image_path: /srv/lab-base
     jupyter_from: debian
-    jupyter_memory: auto
-    jupyter_shared_memory_percent: 50
-    jupyter_init: true
-    jupyter_trash: false
-    backup_schedule: daily
-    ssh_password: plumb-lab
     # Stand-ins, for programs that the lab cannot download. Nothing else differs from a run with the real ones.
     calicoctl_url: file:///opt/lab/stand-ins/calicoctl
     calicoctl_checksum: sha256:9a926176b005fcdaddd971b6c6f7858220f4be80a082bf0246d23cc82c2120ec
@@ -70,27 +64,5 @@ cluster:
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
     mesos_agent_checksum: sha256:08c6e68606df89efba7672ed21b603f32aa8e8be1be516a24ea82259c075b046
     mesos_agent_on_cgroup_v2: true
-    jupyter_authentication: true
-    cluster_firewall: true
-    etcd_tls: true
-    mesos_authentication: true
-    cluster_allow_public: false
-    ssh_containers: true
-    container_log_megabytes: 10
-    cluster_refuse_drop_ins: true
-    preflight_strict: true
-    cluster_repair_flags: true
-    http_proxy_exclusive: true
-    http_proxy_public: true
-    container_images_identical: true
-    etcd_refuse_other_members: true
-    swarm_availability: active
-    network_provider_exclusive: true
-    calico_mesh: true
-    firewall_in_up: true
-    firewall_ipv6: true
-    links_in_up: true
     # For the command that a run prints at its end.
     notebook_run_command: plumb lab ssh node0
-    # Known, so that tests can use the API of the proxy.
-    http_proxy_token: lab-token-lab-token

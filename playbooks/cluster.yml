@@ -21,9 +21,8 @@
   gather_facts: false
   tasks:
     - import_role: {name: firewall, tasks_from: in_up}
-      when: bool(firewall_in_up!false) && (cluster_declares.firewall || ((stack_running.stdout_lines)![])?seq_contains("filters marked"))
     - import_role: {name: links, tasks_from: in_up}
-      when: bool(links_in_up!false)
+    - import_role: {name: upgrade, tasks_from: mark}
 
 - import_playbook: ports.yml
 - import_playbook: packages.yml

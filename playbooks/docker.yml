@@ -1,5 +1,7 @@
 # Runs docker on every host of the group docker, with etcd as the cluster store of its networks.
 
+- import_playbook: alone.yml
+
 - name: docker answers
   hosts: docker
   gather_facts: false

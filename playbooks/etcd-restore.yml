@@ -4,6 +4,8 @@
 #
 # The backup is verified before any member stops. The current data stays on each host, as DATA_DIR.removed-TIME.
 
+- import_playbook: alone.yml
+
 - name: restore etcd
   hosts: etcd
   gather_facts: false

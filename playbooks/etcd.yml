@@ -1,5 +1,7 @@
 # Installs etcd on the hosts of the group etcd, as one cluster. Docker stores its networks in it.
 
+- import_playbook: alone.yml
+
 - name: etcd
   hosts: ${groups.etcd![]}
   gather_facts: false
@@ -14,6 +16,6 @@
       when: bool(etcd_tls) && ((groups.docker)![])?filter(host -> !groups.etcd?seq_contains(host))?has_content
     - import_role: {name: calico, tasks_from: defaults}
     - import_role: {name: cluster, tasks_from: login_commands}
-      when: bool(cluster_login_commands!false)
+      when: bool(cluster_login_commands)
     - import_role: {name: cluster, tasks_from: login_commands_absent}
-      when: "!bool(cluster_login_commands!true)"
+      when: "!bool(cluster_login_commands)"

@@ -1,5 +1,6 @@
 # Runs the notebook: a service of the Mesos framework on the container network that all hosts share.
 
+- import_playbook: alone.yml
 - import_playbook: mesos-secret.yml
   when: "!mesos_secret??"
 

@@ -1,5 +1,6 @@
 # Runs Mesos: masters elect a leader through ZooKeeper, agents register with that leader.
 
+- import_playbook: alone.yml
 - import_playbook: mesos-secret.yml
 - import_playbook: zookeeper.yml
 

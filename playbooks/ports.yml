@@ -7,5 +7,4 @@
     - import_role: {name: cluster_ports}
       when: bool(cluster_firewall)
     - import_role: {name: cluster_ports, tasks_from: absent}
-      # An inventory that does not decide leaves the rules as they are.
-      when: hostvars[inventory_hostname].cluster_firewall?? && !bool(cluster_firewall)
+      when: "!bool(cluster_firewall)"

@@ -4,6 +4,8 @@
 #
 # Afterwards, delete the host from the inventory and run the command that this playbook prints.
 
+- import_playbook: alone.yml
+
 - name: check the removal
   hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
@@ -81,15 +83,10 @@
       block:
         - import_role: {name: backup, tasks_from: absent}
 
-        - name: find the units
-          stat: {path: "/etc/systemd/system/${item}.service"}
-          loop: [http-proxy, jupyter-relay, mesos-scheduler, mesos-master, zookeeper, calico-addresses, notebook-sync]
-          register: units
-
         - name: stop the units
-          service: {name: "${item}", state: stopped, enabled: false}
+          service: {name: "${item}", state: stopped, enabled: false, must_exist: false}
           loop: >-
-            ${units.results?filter(unit -> unit.stat.exists)?map(unit -> unit.item)
+            ${["http-proxy", "jupyter-relay", "mesos-scheduler", "mesos-master", "zookeeper", "calico-addresses", "notebook-sync"]
             + group_names?seq_contains("docker")?then(["docker.socket", "docker"], [])}
 
         - name: show the next steps

@@ -5,6 +5,8 @@
 #
 # The notebook is down in between. Its saved files stay. Containers of your own on that network refuse the removal.
 
+- import_playbook: alone.yml
+
 - name: confirm the removal of the network
   hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false

@@ -13,3 +13,4 @@
   gather_facts: false
   tasks:
     - import_role: {name: stack, tasks_from: changes}
+    - import_role: {name: upgrade, tasks_from: refuse}

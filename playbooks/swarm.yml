@@ -1,6 +1,7 @@
 # The stack "swarm": the hosts of the group docker form a docker swarm, which runs the notebook on an overlay network. Every host
 # of the group proxy forwards requests to it. cluster.yml runs it with -e stack=swarm.
 
+- import_playbook: alone.yml
 - import_playbook: notebook-files.yml
 
 - name: docker for the swarm

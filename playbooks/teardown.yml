@@ -128,6 +128,8 @@
   tasks:
     - import_role: {name: cluster_secrets, tasks_from: absent}
     - import_role: {name: cluster, tasks_from: login_commands_absent}
+    - name: remove the mark of the defaults
+      file: {path: "${cluster_defaults_marker}", state: absent}
     - name: remove the former files of the daemons
       file:
         path: /var/lib/plumb/daemons/${item[0]}.service${item[1]}

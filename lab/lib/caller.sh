@@ -39,7 +39,6 @@ share_with_caller() {
     text=$("$name")
     echo "${text//"$lab_dir/"/"$dir/"}" | give_file "${name/short_inventory/hosts}.yml"
   done
-  [[ ! -e $lab_dir/group_vars ]] || as_caller ln -sfn "$(readlink "$lab_dir/group_vars")" "$dir/group_vars"
   say "without sudo, use $dir/inventory.yml for the cluster, and hosts.yml beside it for a project of your own"
 }
 

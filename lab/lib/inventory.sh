@@ -39,12 +39,6 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     base_image_source: import
     base_image_path: /srv/lab-base
     jupyter_from: debian
-    jupyter_memory: auto
-    jupyter_shared_memory_percent: 50
-    jupyter_init: true
-    jupyter_trash: false
-    backup_schedule: daily
-    ssh_password: plumb-lab
     # Stand-ins, for programs that the lab cannot download. Nothing else differs from a run with the real ones.
     calicoctl_url: file:///opt/lab/stand-ins/calicoctl
     calicoctl_checksum: $(stand_in_checksum calicoctl)
@@ -59,30 +53,8 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
     mesos_agent_checksum: $(stand_in_checksum mesos-agent)
     mesos_agent_on_cgroup_v2: true
-    jupyter_authentication: true
-    cluster_firewall: true
-    etcd_tls: true
-    mesos_authentication: true
-    cluster_allow_public: false
-    ssh_containers: true
-    container_log_megabytes: 10
-    cluster_refuse_drop_ins: true
-    preflight_strict: true
-    cluster_repair_flags: true
-    http_proxy_exclusive: true
-    http_proxy_public: true
-    container_images_identical: true
-    etcd_refuse_other_members: true
-    swarm_availability: active
-    network_provider_exclusive: true
-    calico_mesh: true
-    firewall_in_up: true
-    firewall_ipv6: true
-    links_in_up: true
     # For the command that a run prints at its end.
     notebook_run_command: $lab_command ssh ${hosts[0]}
-    # Known, so that tests can use the API of the proxy.
-    http_proxy_token: lab-token-lab-token
 YAML
 }
 
@@ -101,12 +73,8 @@ inventory_to_use() {
   fi
 }
 
-# With the variables beside the repository's inventories.
 write_inventory() {
   inventory | write_file "$inventory_file" 600
-  if [[ -d $here/../inventory/group_vars ]]; then
-    ln -sfn "$(readlink -f "$here/../inventory/group_vars")" "$lab_dir/group_vars"
-  fi
 }
 
 stand_ins() {

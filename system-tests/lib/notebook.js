@@ -30,6 +30,7 @@ async function openEarlierVersion(page, headers, text) {
 
 (async () => {
   const browser = await puppeteer.launch({
+    acceptInsecureCerts: true,
     executablePath: chromium,
     timeout: 180000,
     args: ["--no-sandbox", "--no-proxy-server", `--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE ${new URL(url).hostname}`],

@@ -4,7 +4,7 @@
 
 readonly files=/var/lib/plumb-notebooks/files token_file=/etc/plumb-cluster/jupyter-token
 # The host whose proxy and token the requests use.
-via=node0 scheme=http base_url=''
+via=node0 scheme=https base_url=''
 layer=cluster
 
 make_cluster() {
@@ -23,11 +23,20 @@ has_no_problem() {
 
 # What holds for each stack after make_cluster.
 is_installed() {
-  names "http://$(address_of node2):8888"
+  names "https://$(address_of node2):8888"
   check "neither the output nor the report has a token" fails grep -qF -e SWMTKN -f <(on node0 cat $token_file) "$dir"/{out,first-apply}
   check "each proxy serves the page" each_host serves_page
-  check "the notebook refuses a request without the token" each_host needs_token
+  is_closed_to_others
   is_in_sync playbooks/cluster.yml
+}
+
+# This machine is none of the cluster's hosts.
+is_closed_to_others() {
+  local host
+  for host in "${hosts[@]}"; do
+    check "of the ports of $host, only SSH and the proxy's are open" same "$("$here/lib/open-ports" "$lab_name" "$host" | xargs)" 'tcp/22 tcp/8888'
+  done
+  check "the notebook refuses a request without the token" each_host needs_token
 }
 
 # Jupyter leads from / to the list of files.

@@ -18,6 +18,7 @@ before_part() {
   ! part_has_failed || leaves_hosts_spent
   failures_before_part=$failures
   cd "$here/.." || exit 1
+  ln -sfn "$PWD/system-tests/cluster/group_vars" "$lab_dir/group_vars"
   if [[ " ${on_own_hosts[*]} " == *" $1 "* ]]; then
     leaves_hosts_spent
     find "${dir:?}" -mindepth 1 -delete

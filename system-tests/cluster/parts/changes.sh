@@ -47,7 +47,8 @@ planned() {
   if [[ $stack == mesos ]]; then
     set_variable etcd_settings '{ETCD_AUTO_COMPACTION_RETENTION: 1h}'
     set_variable calico_pools '[{cidr: 198.51.100.0/24, network: batch}]'
-    sed -i '/^    mesos_services:/a\      - {name: tool, image: "tool:latest", network: batch, ip: 198.51.100.7, cpus: 0.1, mem: 32}' inventory/hosts.yml
+    set_variable mesos_services "[$(sed -n 's/^  - \({name: jupyter\)/\1/p' "$here/../playbooks/roles/mesos_service/defaults/main.yml"), \
+      {name: tool, image: 'tool:latest', network: batch, ip: 198.51.100.7, cpus: 0.1, mem: 32}]"
     # shellcheck disable=SC2048,SC2086 # the other hosts
     set_group mesos_agent ${hosts[*]/$former/}
   fi

@@ -5,7 +5,7 @@
 #   variables  each number and boolean means the same as a string of -e
 #   watched    plumb watch --repair starts a member of etcd and restores a pool, and leaves an edited port alone
 #   state      plumb status, also with a stopped daemon and an unreachable host
-#   https      the cluster's CA, a renewal, the user's certificate, a wrong key, and back to HTTP
+#   https      HTTP, the cluster's CA, a renewal, the user's certificate, and a wrong key
 #   logs       the logs of docker and of Mesos are limited
 #   moved      node1 gets another address, and then its own again
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
@@ -20,10 +20,9 @@ touched() {
 variables() {
   local given
   mapfile -t given < <(sed -nE 's/^( {4})?([a-z_0-9]+): ([0-9]+|true|false)$/--extra-vars=\2=\3/p' \
-    playbooks/roles/*/defaults/main.yml inventory/group_vars/all.yml "$inventory")
+    playbooks/roles/*/defaults/main.yml "$inventory")
   check "there are many variables" test ${#given[@]} -gt 40
-  # The lab's value is no number, so the list has the default.
-  ends_with 0 check playbooks/cluster.yml "${given[@]}" -e "jupyter_memory=$(variable jupyter_memory)"
+  ends_with 0 check playbooks/cluster.yml "${given[@]}"
 }
 
 watched() {
@@ -67,7 +66,7 @@ state() {
   status_has '[each.split(" is ")[0] for each in problems] == ["node2: the service http-proxy"] and leaders and all(leaders.values())'
   on node2 systemctl start http-proxy
   sed "/ansible_host: $(address_of node0)/a\\      ansible_port: 1" "$inventory" >"$dir/closed.yml"
-  cp -r inventory/group_vars "$dir"
+  cp -r system-tests/cluster/group_vars "$dir"
   inventory=$dir/closed.yml ends_with 4 status
   names '^node0 +unreachable'
   names "^Notebook +runs on $host"
@@ -79,15 +78,17 @@ serves_https() {
 }
 
 https() {
-  local tls=(-e http_proxy_tls=true) own name
-  ends_with 2 check playbooks/proxy.yml "${tls[@]}"
-  ends_with 0 apply playbooks/{proxy,verify}.yml "${tls[@]}"
+  local own name
+  ends_with 0 apply playbooks/proxy.yml -e http_proxy_tls=false
+  scheme=http check "HTTP is served on request" api api
+  ends_with 2 check playbooks/proxy.yml
+  ends_with 0 apply playbooks/{proxy,verify}.yml
   names "https://$(address_of node1):8888"
   "$plumb" run node0 -a 'cat /etc/http-proxy/ca.crt' -i "$inventory" >"$dir/ca.crt"
   check "one host's CA is valid for all" each_host serves_https "$dir/ca.crt"
-  ends_with 0 check playbooks/proxy.yml "${tls[@]}"
+  ends_with 0 check playbooks/proxy.yml
   on node1 rm /etc/http-proxy/ca.crt /etc/plumb-cluster/proxy-ca-secret
-  ends_with 0 apply playbooks/proxy.yml "${tls[@]}" -e 'http_proxy_tls_renew_days=740 http_proxy_tls_days=800'
+  ends_with 0 apply playbooks/proxy.yml -e 'http_proxy_tls_renew_days=740 http_proxy_tls_days=800'
   names 'ends within 740 days -> valid'
   check "the CA has stayed" each_host serves_https "$dir/ca.crt"
   for name in own other; do
@@ -95,7 +96,7 @@ https() {
       -keyout "$dir/$name.key" -out "$dir/$name.crt" 2>/dev/null
   done
   sed -i 's/$/\r/' "$dir"/own.{crt,key}
-  own=(playbooks/proxy.yml "${tls[@]}" -e "http_proxy_tls_certificate=$dir/own.crt")
+  own=(playbooks/proxy.yml -e "http_proxy_tls_certificate=$dir/own.crt")
   ends_with 3 apply "${own[@]}" -e "http_proxy_tls_key=$dir/other.key"
   names 'key does not match'
   check "the proxies still serve" each_host serves_https "$dir/ca.crt"
@@ -103,10 +104,10 @@ https() {
   names 'ends within 14 days'
   check "the key is not shown" same "$(grep -cF -- "$(sed -n '5s/\r//p' "$dir/own.key")" "$dir/out")" 0
   check "the user's certificate is served" serves_https node0 "$dir/own.crt"
-  ends_with 2 status "${tls[@]}"
+  ends_with 2 status
   names 'server.pem ends within 14 days'
   ends_with 0 apply playbooks/proxy.yml
-  check "HTTP is back" api api
+  check "the CA's certificate is back" each_host serves_https "$dir/ca.crt"
 }
 
 logs() {
@@ -136,7 +137,7 @@ moved() {
   new=${old%.*}.120
   sed "p; s/$old/$new/" "$known_hosts_file" >"$dir/known_hosts"
   sed "s/$old/$new/; s|$known_hosts_file|$dir/known_hosts|" "$inventory" >"$dir/moved.yml"
-  cp -r inventory/group_vars "$dir"
+  cp -r system-tests/cluster/group_vars "$dir"
   inventory=$dir/moved.yml move_host "$old" "$new"
   move_host "$new" "$old"
 }

@@ -10,5 +10,5 @@
 
 - name: warn of a schedule without effect
   preflight:
-    warnings: ["backup_schedule is set, but no backup is made, because notebook_keep_files is false or a writable volume of the notebook turns it off. Back up that volume yourself, and set backup_schedule: ''"]
+    warnings: ["No backup is made, because notebook_keep_files is false or a writable volume of the notebook turns it off. Back up that volume yourself, and set backup_schedule: ''"]
   when: "!bool(notebook_keep_files)"

@@ -37,7 +37,7 @@
     - name: write the timer of the backups
       template: {src: plumb-backup.timer.ftl, dest: "${backup_timer_file}", mode: '0644'}
 
-    # Only a warning: the backups of a released cluster can have such a file.
+    # Only a warning: no other daemon depends on the backups.
     - name: check the drop-ins of the backups
       unit_drop_ins: {name: plumb-backup, host: "${inventory_hostname}", accepted: "${cluster_accepted_drop_ins}"}
 

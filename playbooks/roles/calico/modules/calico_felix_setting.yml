@@ -20,3 +20,4 @@ properties:
     now: found
     wanted: value
     steps: [{run: ["${calicoctl}", config, set, "${name}", "${value}", --raw=felix]}]
+footprint: []

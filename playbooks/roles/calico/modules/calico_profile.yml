@@ -57,3 +57,4 @@ properties:
     now: found[0].metadata.tags![]
     wanted: "[name]"
     steps: [{run: ["${calicoctl}", apply, --filename=-], input: "${resource}"}]
+footprint: []

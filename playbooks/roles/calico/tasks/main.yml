@@ -60,7 +60,7 @@
 
 - name: set the BGP mesh
   calico_mesh:
-    state: ${(calico_mesh??)?then(bool(calico_mesh)?then("on", "off"), "warn")}
+    state: ${bool(calico_mesh)?then("on", "off")}
     calicoctl: ${calicoctl}
   environment: ${calico_environment}
   run_once: true

@@ -7,7 +7,7 @@ argument_specs:
       # ---- The stack and its protections
       stack: {type: str, choices: [mesos, swarm], description: "The stack. Another one needs a teardown first."}
       cluster_address: {type: str, description: "The address at which the other hosts reach this one, if that is not ansible_host."}
-      cluster_allow_public: {type: bool, description: "Whether the hosts may reach each other on public addresses. If it is not set, they cause a warning."}
+      cluster_allow_public: {type: bool, description: "Whether the hosts may reach each other on public addresses."}
       cluster_allow_even: {type: bool, description: "Whether etcd, ZooKeeper and the Mesos masters may have an even number of members."}
       cluster_firewall: {type: bool, description: "Whether only the cluster's hosts reach its internal ports."}
       cluster_trusted: {type: list, elements: str, description: "Further addresses or networks that reach the closed ports and the containers."}
@@ -36,13 +36,13 @@ argument_specs:
       jupyter_port: {type: int, description: "The notebook's port in its container."}
       jupyter_base_url: {type: str, description: "The path of the notebook's pages. A change replaces its container."}
       jupyter_hosts: {type: list, elements: str, description: "The agents that may run the notebook."}
-      notebook_keep_files: {type: bool, description: "Whether Jupyter's home directory is kept on all docker hosts."}
-      notebook_dir: {type: str, description: "The directory of Jupyter's files on each host. After a change, an apply moves them."}
+      notebook_keep_files: {type: bool, description: "Whether Jupyter's home directory is kept on all docker hosts (default: true, unless mesos_services gives it a writable volume)."}
+      notebook_dir: {type: str, description: "The directory on each host whose subdirectory files has Jupyter's files. After a change, an apply moves them."}
       notebook_uid: {type: int, description: "The id of the owner and group of Jupyter's files."}
       notebook_sync_port: {type: int, description: "The port on which the hosts copy the files."}
       notebook_versions_days: {type: int, description: "How many days the history of the files reaches back; 0 is no limit."}
       notebook_history_size: {type: int, description: "The megabytes that earlier versions may take on each host."}
-      notebook_health_failures: {type: int, description: "How many health checks in a row may fail before Jupyter is replaced."}
+      notebook_health_failures: {type: int, description: "How many health checks in a row, one every 15 seconds, may fail before Jupyter is replaced."}
       notebook_patience: {type: duration, description: "How long an apply waits for the page, and for a copy that makes no progress."}
       notebook_url: {type: str, description: "The page, as seen from a host of the group proxy."}
       notebook_run_command: {type: str, description: "How you run a command on a host, for the hint at the end of a run."}
@@ -53,7 +53,6 @@ argument_specs:
       base_image_path: {type: str, description: "For import, the root file system on the host: a directory or a tar file."}
       container_user: {type: str, description: "The user in the images."}
       container_log_megabytes: {type: int, description: "The size of each of a container's three log files; 0 sets no limit."}
-      container_log_keep_limit: {type: bool, description: "Whether that limit also holds beside other log-opts in docker_settings."}
       container_images_identical: {type: bool, description: "Whether a host gets the others' copy of a pulled image if its own differs. Otherwise each run warns of that."}
       container_images:
         type: list
@@ -67,12 +66,12 @@ argument_specs:
       ssh_password: {type: str, description: "The password of container_user in that image; empty disables it. Keep it in a vault."}
 
       # ---- Backups
-      backup_schedule: {type: str, description: "When each host makes a backup, as a calendar event of systemd; never if it is empty."}
+      backup_schedule: {type: str, description: "When each host makes a backup, as a calendar event of systemd such as Sun 03:00; never if it is empty."}
       backup_generations: {type: int, description: "How many scheduled backups each host keeps."}
       backup_max_age_hours: {type: int, description: "The age from which plumb status reports the last backup; with 0 it follows from the schedule."}
       backup_moved_away: {type: bool, description: "Whether you move the scheduled backups off the hosts, so that a missing file is no problem."}
       backup_schedule_password: {type: str, description: "The password of the scheduled backups; generated if it is empty. Keep it in a vault."}
-      backup_dir: {type: str, description: "Where a host packs, keeps and unpacks backups."}
+      backup_dir: {type: str, description: "Where a host packs, keeps and unpacks backups. It needs room for the notebook's files."}
       backup_file: {type: str, description: "For backup.yml and restore.yml, the absolute path of the backup on the control machine."}
       backup_password_file: {type: str, description: "The file on the control machine whose first line is its password."}
       backup_password: {type: str, description: "That password itself. Keep it in a vault."}
@@ -83,8 +82,8 @@ argument_specs:
       http_proxy_token: {type: str, description: "The token of that API; generated if it is empty."}
       http_proxy_default_target: {type: str, description: "The target of requests without a route."}
       http_proxy_routes: {type: dict, description: "More routes: the URL of a target by path prefix."}
-      http_proxy_exclusive: {type: bool, description: "Whether to remove routes that are not declared. Unless the inventory sets it, each run warns of them."}
-      http_proxy_public: {type: bool, description: "Whether the proxies' port is meant to be open to everybody. plumb status then requires an answer, and firewall.yml admits the port."}
+      http_proxy_exclusive: {type: bool, description: "Whether to remove routes that are not declared."}
+      http_proxy_public: {type: bool, description: "Whether the proxies' port is meant to be open to everybody. plumb status then requires an answer, and firewall_http_only admits the port."}
       http_proxy_tls: {type: bool, description: "Whether the proxies serve HTTPS instead of HTTP."}
       http_proxy_tls_certificate: {type: str, description: "Your own certificate, a PEM file on the control machine. Without it, the cluster's CA issues one."}
       http_proxy_tls_key: {type: str, description: "Its key, a PEM file without a password."}
@@ -111,8 +110,8 @@ argument_specs:
 
       # ---- The container network
       network_provider: {type: str, choices: [calico, weave], description: "In the stack mesos, the network between the containers."}
-      network_provider_exclusive: {type: bool, description: "Whether a run is refused while the other provider runs on a host. If it is not set, that causes a warning."}
-      container_cidr: {type: str, description: "The addresses of containers."}
+      network_provider_exclusive: {type: bool, description: "Whether a run is refused while the other provider runs on a host."}
+      container_cidr: {type: str, description: "The addresses of containers. playbooks/remove-network.yml prepares a running cluster for another range."}
       container_network: {type: str, description: "In the stack mesos, the docker network that spans all hosts."}
 
       # ---- Calico
@@ -140,7 +139,7 @@ argument_specs:
       calicoctl: {type: str, description: "Its path on the host."}
       calico_name: {type: str, description: "The node's name."}
       calico_address: {type: str, description: "The address at which other nodes reach it."}
-      calico_detection: {type: str, description: "With cross-subnet, how a node detects its address and subnet."}
+      calico_detection: {type: str, description: "With cross-subnet, how a node detects its address and subnet: by default on the interface that leads to another host, or interface=REGEX."}
       calico_node_options:
         type: dict
         description: "More options of calicoctl node run. A change replaces the node's container."
@@ -152,7 +151,7 @@ argument_specs:
           log_dir: {type: str, description: "The directory of its logs."}
           docker_networking_ifprefix: {type: str, description: "The prefix of interface names in containers."}
           use_docker_networking_container_labels: {type: bool, description: "Whether the labels of containers select policies."}
-      calico_mesh: {type: bool, description: "Whether each node has a BGP session with each other. If it is not set, a mesh that is off causes a warning."}
+      calico_mesh: {type: bool, description: "Whether each node has a BGP session with each other."}
       calico_etcd_endpoints: {type: [list, str], description: "The URLs of Calico's datastore."}
       calico_fixed_addresses: {type: list, elements: str, description: "Addresses that containers request, which an apply releases after the loss of a host."}
       calico_alive_ports: {type: list, elements: int, description: "A host that answers on none of these ports is lost."}
@@ -165,7 +164,7 @@ argument_specs:
       weave_images: {type: [list, str], description: "The names of Weave's images, for hosts without a registry."}
       weave_archive: {type: str, description: "The path on the host of an archive of these images."}
       weave_nickname: {type: str, description: "The router's name."}
-      weave_topology: {type: [str, dict], choices: [mesh, star, line], description: "The peers of each router, or a list of addresses by host."}
+      weave_topology: {type: [str, dict], choices: [mesh, star, line], description: "The peers of each router, or a list of addresses by host. Only in a mesh do routers discover further peers."}
       weave_password: {type: str, description: "The password that routers need; it also encrypts packets. Keep it in a vault."}
       weave_trusted_subnets: {type: [list, str], description: "Networks in which packets are not encrypted."}
       weave_fixed_addresses: {type: list, elements: str, description: "Addresses that containers request, which an apply frees after the loss of a host."}
@@ -182,7 +181,7 @@ argument_specs:
       etcd_address: {type: str, description: "The address at which members and clients reach it."}
       etcd_client_port: {type: int, description: "The port for clients."}
       etcd_peer_port: {type: int, description: "The port between members."}
-      etcd_state: {type: str, choices: [present, absent], description: "absent removes the host's member, and moves its data aside."}
+      etcd_state: {type: str, choices: [present, absent], description: "absent removes the host's member, and moves its data aside. Keep the host in the group until that is done."}
       etcd_prune: {type: bool, description: "Whether to remove members that are not in the inventory."}
       etcd_refuse_other_members: {type: bool, description: "Whether such a member fails a run."}
       etcd_packages: {type: [list, str], description: "The packages of etcd."}
@@ -257,7 +256,7 @@ argument_specs:
         default_keys: [executor_registration_timeout]
         add_to: mesos_agent_flags
       mesos_agent_attributes: {type: dict, description: "Attributes that frameworks see. A change needs a new agent id."}
-      mesos_agent_resources: {type: str, description: "The resources that an agent offers; detected if it is empty."}
+      mesos_agent_resources: {type: str, description: "The resources that an agent offers, such as cpus:4;mem:1024; detected if it is empty."}
       mesos_agent_containerizers: {type: str, description: "Its containerizers, separated by commas."}
       mesos_agent_address: {type: str, description: "The agent's address."}
       mesos_agent_hostname: {type: str, description: "The host name that others see."}
@@ -278,7 +277,7 @@ argument_specs:
       mesos_services:
         type: list
         elements: dict
-        description: "The services, one container each."
+        description: "The services, one container each. A changed service is launched again, and a removed one is killed."
         options:
           name: {type: str, required: true, description: "The service's name."}
           image: {type: str, required: true, description: "Its image, which each host that may run it must have."}
@@ -314,10 +313,10 @@ argument_specs:
       mesos_scheduler_unit_file: {type: str, description: "The path of its unit."}
 
       # ---- The swarm
-      swarm_managers: {type: list, elements: str, description: "The managers; the other hosts of the group docker are workers."}
+      swarm_managers: {type: list, elements: str, description: "The managers: by default the group swarm_manager, else the docker hosts of mesos_master, else the first three. The other hosts of the group docker are workers."}
       swarm_address: {type: str, description: "The address at which the other nodes reach this one."}
       swarm_state: {type: str, choices: [present, absent], description: "absent takes the host out of the swarm."}
-      swarm_availability: {type: str, choices: [active, pause, drain, keep], description: "The node's availability. keep leaves it as it is."}
+      swarm_availability: {type: str, choices: [active, pause, drain, keep], description: "The node's availability: drain moves the notebook away, pause admits no new task, and keep leaves it as it is."}
       swarm_prune: {type: bool, description: "Whether to remove nodes that are down and not in the group docker."}
       swarm_recover_from: {type: str, description: "After the loss of the quorum, the manager whose data continues the swarm."}
       swarm_network: {type: str, description: "The name of the overlay network."}
@@ -330,7 +329,7 @@ argument_specs:
       swarm_relay_unit_file: {type: str, description: "The path of the relay's unit."}
 
       # ---- Updates and the teardown
-      update_hosts: {type: list, elements: str, description: "The hosts that update.yml updates."}
+      update_hosts: {type: list, elements: str, description: "The hosts that update.yml updates. The others must be reachable too, so use this instead of --limit."}
       update_upgrade: {type: str, description: "The argument upgrade of the module apt: safe removes no package, full may."}
       update_patience: {type: int, description: "How many seconds to wait for a host and for the cluster to recover."}
       update_may_lose_files: {type: bool, description: "Whether to update although notebook_keep_files is false."}
@@ -338,22 +337,18 @@ argument_specs:
       teardown_notebooks: {type: bool, description: "Whether it deletes the notebook's files."}
 
       # ---- Packet filters
-      firewall_in_up: {type: bool, description: "Whether plumb up applies and checks these filters. If it is not set, declared filters cause a warning."}
       firewall_refuse: {type: list, elements: str, description: "Addresses or networks whose packets are rejected."}
       firewall_drop_macs: {type: list, elements: str, description: "MAC addresses whose packets are dropped."}
       firewall_no_ping: {type: list, elements: str, description: "Addresses or networks whose pings are dropped."}
-      firewall_http_only: {type: bool, description: "Whether to drop all packets but those of HTTP and SSH."}
-      firewall_admit_cluster: {type: [bool, str], description: "Whether the cluster's hosts still reach each other then. With auto, they do on a host that has a part of the cluster, unless firewall_rules has rules."}
+      firewall_http_only: {type: bool, description: "Whether to drop all packets but those of HTTP, SSH and the cluster's hosts."}
       firewall_http_ports: {type: [list, str], description: "The ports of HTTP."}
       firewall_ssh_port: {type: str, description: "The port of SSH."}
       firewall_managed_from: {type: list, elements: str, description: "The addresses or networks that reach it."}
       firewall_rules: {type: list, elements: dict, description: "More rules for IPv4, with the arguments of the module iptables."}
-      firewall_ipv6: {type: bool, description: "Whether the filters hold for IPv6 too. If it is not set, firewall_http_only warns of the open ports."}
-      firewall_ipv6_rules: {type: list, elements: dict, description: "With firewall_ipv6, more rules for IPv6."}
+      firewall_ipv6_rules: {type: list, elements: dict, description: "More rules for IPv6, for which firewall_rules does not hold."}
       firewall_persist: {type: bool, description: "Whether the rules are restored at boot."}
 
       # ---- Links
-      links_in_up: {type: bool, description: "Whether plumb up applies and checks these links. If it is not set, declared links cause a warning."}
       links_bridge: {type: str, description: "The name of a bridge; none if it is empty."}
       links_bridge_addresses: {type: [list, str], description: "Its addresses."}
       links_bridge_ports: {type: list, elements: str, description: "The host's links that become its ports."}
@@ -445,3 +440,10 @@ argument_specs:
       preflight_problems: {type: [list, str], description: "Problems of the settings, which stop a run."}
       preflight_warnings: {type: [list, str], description: "Warnings about the settings."}
       preflight_alternative: {type: str, description: "The advice for a host that cannot run the stack."}
+
+      # Retired: the role upgrade refuses each value but the one that is the only behaviour now.
+      container_log_keep_limit: &retired {type: [bool, str], description: "Has no effect."}
+      firewall_in_up: *retired
+      firewall_ipv6: *retired
+      firewall_admit_cluster: *retired
+      links_in_up: *retired

@@ -4,5 +4,5 @@
     host: ${inventory_hostname}
     accepted: ${cluster_accepted_drop_ins}
     refuse: ${cluster_refuse_drop_ins}
-    variables: ${cluster_unit_variables!""}
+    variables: ${cluster_flag_variables[cluster_unit]}
     repair: ${cluster_repair_flags}

@@ -21,12 +21,13 @@ cluster_remote_etcd: >-
 # A line of a unit, followed by the files that it reads. With their digests, a file that only has a new time restarts nothing.
 cluster_note_digests: ExecStartPre=-+/bin/sh -c 'umask 077; sha256sum -- "$$@" >/run/%n.sha256 2>/dev/null; true' sh
 
-# Whether the host has settings for these two roles.
-cluster_declares:
-  firewall: >-
-    ${bool(firewall_http_only!false) || firewall_refuse?has_content || firewall_drop_macs?has_content || firewall_no_ping?has_content
-    || firewall_rules?has_content || firewall_ipv6_rules?has_content}
-  links: ${bool(links_forward!false) || links_bridge?has_content || links_namespaces?has_content || links_vlan?has_content}
+# By unit, how the names of the environment variables begin that its daemon reads as flags.
+cluster_flag_variables: >-
+  ${{etcd_unit: "ETCD_", "docker": "DOCKER_OPTS", "zookeeper": "JAVA_TOOL_OPTIONS|_JAVA_OPTIONS|JDK_JAVA_OPTIONS",
+  "mesos-master": "MESOS_|LIBPROCESS_", "mesos-agent": "MESOS_|LIBPROCESS_", "http-proxy": "CONFIGPROXY_|NODE_OPTIONS",
+  "mesos-scheduler": "", "notebook-sync": "", "jupyter-relay": ""}}
+
+cluster_defaults_marker: /etc/plumb-cluster-defaults
 cluster_filter_marker: /etc/plumb-firewall
 
 # The programs for which the hosts get the lab's stand-ins.
@@ -82,7 +83,7 @@ cluster_notebook_health:
   grace_period: 180
   failures: ${int(notebook_health_failures)}
 
-cluster_ssh_hosts: ${groups[(stack == "swarm")?then("docker", "mesos_agent")]?sort}
+cluster_ssh_hosts: ${(groups[(stack == "swarm")?then("docker", "mesos_agent")]![])?sort}
 # Their addresses follow the notebook's. The swarm chooses others.
 cluster_ssh_containers: >-
   ${cluster_ssh_hosts?map(host -> {"host": host, "name": "ssh-" + host?replace(".", "-"), "ip": jupyter_address?keep_before_last(".") + "."
@@ -91,5 +92,6 @@ cluster_ssh_containers: >-
 cluster_service_names: >-
   ${["jupyter", "jupyter-relay"] + bool(ssh_containers)?then(cluster_ssh_containers?map(ssh -> ssh.name), [])
   + flatten((groups.mesos_framework![])?map(host -> (hostvars[host].mesos_services![])?map(service -> service.name)))}
+cluster_service_addresses: ${flatten((groups.mesos_framework![])?map(host -> (hostvars[host].mesos_services![])?map(service -> service.ip!"")))}
 
 mesos_archive_pattern: '.*[.](tar|t[gxb]z).*'

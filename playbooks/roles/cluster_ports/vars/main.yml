@@ -16,6 +16,9 @@ cluster_ports_of:
     tcp: ["${cluster_fixed_ports.weave}"]
     udp: ["${cluster_fixed_ports.weave}", "${cluster_fixed_ports.weave_datapath}"]
 cluster_ports_used: ${(["all", stack] + (stack == "mesos")?then([network_provider], []))?map(part -> cluster_ports_of[part]!{"tcp":[]})}
+# Docker's API gives root without a credential. The role does not use it over TCP, but somebody may turn it on, on any port.
+cluster_ports_api: >-
+  ${["2375:2376"] + difference(flatten(cluster_hosts?map(host -> (hostvars[host].cluster_ports_of_docker.stdout_lines)![])), ["2375", "2376"])?sort}
 
 cluster_ports_hosts: ${cluster_hosts?map(host -> cluster_addresses[host])}
 cluster_ports_sources: ${unique(cluster_ports_hosts + cluster_trusted)}
@@ -29,6 +32,7 @@ cluster_ports_open: >-
   [{"protocol": "tcp", "destination_ports": unique(["" + (ansible_port!22), "" + http_proxy_port]), "jump": "RETURN"}], [])}
 cluster_ports_closed: >-
   ${[{"protocol": "tcp", "destination_ports": cluster_tcp_ports, "jump": "DROP"}]
+  + cluster_ports_api?map(port -> {"protocol": "tcp", "destination_port": port, "jump": "DROP"})
   + cluster_random_ports?map(range -> {"protocol": "tcp", "destination_port": range, "syn": "match", "jump": "DROP"})
   + cluster_udp_ports?map(port -> {"protocol": "udp", "destination_port": port, "jump": "DROP"})}
 

@@ -8,3 +8,4 @@ properties:
     now: found?trim?has_content?then(found?trim, "none")
     wanted: '"none"'
     steps: [{run: [xargs, -n1, docker, network, disconnect, --force, --, "${network}"], input: "${found}"}]
+footprint: []

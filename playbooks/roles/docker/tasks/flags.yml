@@ -4,7 +4,7 @@
     name: docker
     host: ${inventory_hostname}
     accepted: ${cluster_accepted_drop_ins}
-    variables: DOCKER_OPTS
+    variables: ${cluster_flag_variables.docker}
     packaged: true
     config_file: ${docker_daemon_file}
     needed_because: ${docker_settings?keys?filter(key -> ["hosts", "containerd"]?seq_contains(key))?map(key -> "docker_settings has " + key)}

@@ -35,40 +35,27 @@
     enabled: true
 
 - import_tasks: digests.yml
-  when: (docker_log_settings + docker_settings)?has_content
+  when: docker_own_settings?has_content
 
-- name: configure dockerd
-  docker_daemon:
-    settings: ${docker_log_settings + docker_own_settings}
-    config_file: ${docker_daemon_file}
-  when: docker_settings?has_content
-  register: docker_configured
+- name: read the settings of dockerd
+  command:
+    argv: [sh, -c, 'if [ -s "$0" ]; then cat -- "$0"; else echo {}; fi', "${docker_daemon_file}"]
+  register: docker_file
+  changed_when: false
+  check_mode: false
+  when: docker_own_settings?has_content && !docker_settings?has_content
 
 # Without docker_settings, the file belongs to the host: its other settings and its choice of a driver stay.
-- when: docker_log_settings?has_content && !docker_settings?has_content
-  block:
-    - name: read the settings of dockerd
-      command:
-        argv: [sh, -c, 'if [ -s "$0" ]; then cat -- "$0"; else echo {}; fi', "${docker_daemon_file}"]
-      register: docker_file
-      changed_when: false
-      check_mode: false
-
-    - name: limit the logs of containers
-      docker_daemon:
-        settings: '${present + {"log-opts": (present["log-opts"]!{}) + docker_log_settings["log-opts"]}}'
-        config_file: ${docker_daemon_file}
-      vars:
-        present: ${from_json((docker_file.stdout)!"{}")}
-      when: '["json-file", "local"]?seq_contains(present["log-driver"]!"json-file")'
-      register: docker_logs_limited
-
-- name: run dockerd with the flags of its unit
+- name: configure dockerd
   docker_daemon:
+    settings: >-
+      ${docker_settings?has_content?then(docker_own_settings,
+      limits_logs?then(present + {"log-opts": (present["log-opts"]!{}) + docker_log_limit}, omit))}
     config_file: ${docker_daemon_file}
-  when: >-
-    bool(cluster_repair_flags) && docker_source.stdout != "other" && !docker_settings?has_content
-    && !(docker_log_settings?has_content && ["json-file", "local"]?seq_contains(from_json((docker_file.stdout)!"{}")["log-driver"]!"json-file"))
-  register: docker_restarted
+  vars:
+    present: ${from_json((docker_file.stdout)!"{}")}
+    limits_logs: ${docker_own_settings?has_content && docker_limited_drivers?seq_contains(present["log-driver"]!"json-file")}
+  when: docker_settings?has_content || limits_logs || bool(cluster_repair_flags) && docker_source.stdout != "other"
+  register: docker_configured
 
 - import_tasks: repair_runtime.yml

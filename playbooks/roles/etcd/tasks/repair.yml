@@ -6,7 +6,7 @@
   when: etcd_state == "present"
 
 - import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: "${etcd_unit}", cluster_unit_variables: ETCD_}
+  vars: {cluster_unit: "${etcd_unit}"}
 
 - name: give etcd its data
   tree_owner: {path: "${etcd_data_dir}", owner: etcd, writable: true}

@@ -28,16 +28,23 @@
   when: firewall_is_needed || firewall_findings?seq_contains("ipv6 has the chain")
   vars:
     firewall_chain_version: ipv6
-    firewall_is_needed: ${bool(firewall_ipv6!false) && firewall_chain_rules?has_content}
+    firewall_is_needed: ${firewall_versions?seq_contains("ipv6") && firewall_chain_rules?has_content}
+
+# These packets never pass INPUT. In the table mangle, because docker puts rules that accept them at the head of the table filter.
+- name: apply the rules to the ports that docker publishes
+  iptables_chain:
+    table: mangle
+    chain: FORWARD
+    name: published
+    ip_version: ${firewall_chain_version}
+    state: ${firewall_published_rules?has_content?then("present", "absent")}
+    persist: ${firewall_persist}
+    rules: >-
+      ${firewall_published_rules?has_content?then([{"ctstate": ["!DNAT"], "jump": "RETURN"}, {"ctstate": ["!NEW"], "jump": "RETURN"}] + firewall_published_rules, omit)}
+  loop: ${firewall_versions}
+  loop_control: {loop_var: firewall_chain_version}
 
 - name: remove the note of the policy
   file: {path: "${firewall_policy_note}.${item}", state: absent}
   loop: ${difference(["ipv4", "ipv6"], firewall_closed_versions)}
   when: firewall_findings?seq_contains(item + " has the note")
-
-- name: warn of open ports for IPv6
-  preflight:
-    warnings:
-      - >-
-        firewall_http_only leaves all ports open for IPv6. To close them, set "firewall_ipv6: true". To accept that, set "firewall_ipv6: false".
-  when: bool(firewall_http_only) && !firewall_ipv6?? && firewall_findings?seq_contains("ipv6 is open")

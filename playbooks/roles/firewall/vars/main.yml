@@ -1,6 +1,5 @@
-firewall_admits_cluster: >-
-  ${cluster_hosts?seq_contains(inventory_hostname) && (firewall_admit_cluster?string == "auto")?then(
-  (firewall_precedes_cluster?? || firewall_parts.stdout?has_content) && !firewall_rules?has_content, bool(firewall_admit_cluster))}
+firewall_is_declared: >-
+  ${bool(firewall_http_only) || (firewall_refuse + firewall_drop_macs + firewall_no_ping + firewall_rules + firewall_ipv6_rules)?has_content}
 firewall_cluster_rules: >-
   ${unique(cluster_hosts?map(host -> cluster_addresses[host]))?filter(address -> address?contains(":") == firewall_is_for_ipv6)
   ?map(address -> {"source": address, "jump": "ACCEPT"})
@@ -9,15 +8,14 @@ firewall_cluster_rules: >-
 
 # A run can start at a later task.
 firewall_findings: ${(firewall_found.stdout_lines)![]}
+firewall_versions: ${firewall_findings?seq_contains("ipv6 is missing")?then(["ipv4"], ["ipv4", "ipv6"])}
 # Rules that are not saved can look like those of firewall_http_only, so their host needs the note too.
 firewall_closed_versions: >-
-  ${(bool(firewall_http_only) || !bool(firewall_persist) && (firewall_rules + firewall_ipv6_rules)?has_content)
-  ?then(["ipv4"] + bool(firewall_ipv6!false)?then(["ipv6"], []), [])}
+  ${(bool(firewall_http_only) || !bool(firewall_persist) && (firewall_rules + firewall_ipv6_rules)?has_content)?then(firewall_versions, [])}
 
 # The rest is for the firewall_chain_version of a task.
 firewall_is_for_ipv6: ${(firewall_chain_version!"") == "ipv6"}
-# Without firewall_ipv6, an address of IPv6 stays in the rules for IPv4, which refuse it.
-firewall_source_pattern: ${firewall_is_for_ipv6?then(".*:.*", bool(firewall_ipv6!false)?then("[^:]*", ".*"))}
+firewall_source_pattern: ${firewall_is_for_ipv6?then(".*:.*", "[^:]*")}
 
 # A policy of DROP that somebody else has set stays.
 firewall_chain_policy: ${bool(firewall_http_only)?then("DROP", firewall_former_policy!omit)}
@@ -38,9 +36,10 @@ firewall_admitting_rules: >-
   + firewall_managed_from?map(from -> (firewall_is_for_ipv6 && from == "0.0.0.0/0")?then("::/0", from))
   ?filter(from -> from?matches(firewall_source_pattern))
   ?map(from -> {"source": from, "protocol": "tcp", "destination_port": firewall_ssh_port, "jump": "ACCEPT"})
-  + firewall_admits_cluster?then(firewall_cluster_rules, [])
+  + cluster_hosts?seq_contains(inventory_hostname)?then(firewall_cluster_rules, [])
   + firewall_is_for_ipv6?then(firewall_discovery_rules, [])}
 # Without errors, multicast listeners, the discovery of routers and neighbours (RFC 4890, 4.4.1) and DHCPv6, a host loses its IPv6.
 firewall_discovery_rules: >-
   ${[1, 2, 3, 4, 130, 131, 132, 133, 134, 135, 136, 143]?map(type -> {"protocol": "ipv6-icmp", "icmp_type": type?c, "jump": "ACCEPT"})
   + [{"destination": "fe80::/10", "protocol": "udp", "destination_port": 546, "jump": "ACCEPT"}]}
+firewall_published_rules: ${from_json(template("published.ftl"))}

@@ -1,15 +1,6 @@
 # Removes what tasks/main.yml sets up. curl stays: other programs may use it.
-- name: check for the unit
-  stat:
-    path: ${http_proxy_unit_file}
-  register: http_proxy_unit
-
 - name: stop the proxy
-  service:
-    name: http-proxy
-    state: stopped
-    enabled: false
-  when: http_proxy_unit.stat.exists
+  service: {name: http-proxy, state: stopped, enabled: false, must_exist: false}
 
 - name: remove the files
   file:

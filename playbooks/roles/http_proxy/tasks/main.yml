@@ -68,6 +68,4 @@
     default_target: ${http_proxy_default_target}
     routes: ${http_proxy_routes}
     exclusive: ${http_proxy_exclusive}
-    # An inventory that decides to keep other routes needs no warning.
-    warn_of_others: ${!hostvars[inventory_hostname].http_proxy_exclusive??}
     unit: http-proxy

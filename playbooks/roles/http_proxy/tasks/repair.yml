@@ -1,5 +1,5 @@
 - import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: http-proxy, cluster_unit_variables: CONFIGPROXY_|NODE_OPTIONS}
+  vars: {cluster_unit: http-proxy}
 
 # A proxy whose port was taken at its start keeps running, with only the port of its API.
 - name: restart a proxy that hangs

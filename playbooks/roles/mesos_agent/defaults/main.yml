@@ -1,18 +1,11 @@
-# Defaults for Mesos agents. Override them in the inventory or with -e.
-
 # curl queries the agent's state.
 mesos_agent_packages: [curl]
-
 mesos_agent_address: ${cluster_own_address}
 mesos_agent_hostname: ${inventory_hostname}
-
-# Attributes that frameworks see, for example {rack: "2"}. A change needs a new agent id, and so mesos_allow_agent_id_change.
 mesos_agent_attributes: {}
-# The resources it offers, for example cpus:4;mem:1024. Mesos detects them when empty.
 mesos_agent_resources: ''
 # The services need only docker. ClusterD's own containerizer aborts on cgroup v1.
 mesos_agent_containerizers: ${bool(mesos_from_package)?then("docker", "docker,mesos")}
-# More flags by name, which are added to the default ones. With {}, neither are set.
 mesos_agent_flags: ${mesos_agent_default_flags}
 # The timeout leaves docker time to pull an image.
 mesos_agent_default_flags: {executor_registration_timeout: 5mins}
@@ -22,8 +15,6 @@ mesos_agent_package_flags:
   # Its executor for docker crashes without these two. The directory is empty.
   network_cni_config_dir: /var/lib/mesos/cni
   network_cni_plugins_dir: /var/lib/mesos/cni
-
-# For mesos_authentication; see roles/mesos_master/defaults/main.yml.
 mesos_agent_secrets_dir: /etc/mesos/agent-secrets
 mesos_agent_authentication_flags:
   credential: ${mesos_agent_secrets_dir}/own.json
@@ -32,12 +23,8 @@ mesos_agent_authentication_flags:
   authenticate_http_readwrite: 'true'
   # Each executor listens on a random port and authenticates nobody. Only its agent must reach it.
   executor_environment_variables: '{"LIBPROCESS_IP":"127.0.0.1"}'
-
 mesos_agent_work_dir: /var/lib/mesos/agent
 mesos_agent_settings_file: /etc/mesos/agent.env
 mesos_agent_unit_file: /etc/systemd/system/mesos-agent.service
-
-# See `plumb doc mesos_agent`.
 mesos_allow_agent_id_change: false
-# How long to wait until the agent is registered, in seconds.
 mesos_agent_patience: 60

@@ -1,27 +1,9 @@
 # Removes what tasks/main.yml sets up. curl stays: other programs may use it.
-- name: check for the unit
-  stat:
-    path: ${mesos_agent_unit_file}
-  register: mesos_agent_unit
-
 - name: stop the agent
-  service:
-    name: mesos-agent
-    state: stopped
-    enabled: false
-  when: mesos_agent_unit.stat.exists
-
-- name: check for the timer of the logs
-  stat:
-    path: /etc/systemd/system/mesos-logrotate.timer
-  register: mesos_logrotate_timer
+  service: {name: mesos-agent, state: stopped, enabled: false, must_exist: false}
 
 - name: stop the timer
-  service:
-    name: mesos-logrotate.timer
-    state: stopped
-    enabled: false
-  when: mesos_logrotate_timer.stat.exists
+  service: {name: mesos-logrotate.timer, state: stopped, enabled: false, must_exist: false}
 
 - import_tasks: ../../mesos_program/tasks/absent.yml
   vars:

@@ -60,7 +60,7 @@
   register: mesos_unit_written
 
 - import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: mesos-agent, cluster_unit_variables: MESOS_|LIBPROCESS_}
+  vars: {cluster_unit: mesos-agent}
 
 - import_tasks: ../../mesos_program/tasks/announce_restart.yml
   vars:

@@ -1,17 +1,10 @@
-# Defaults for Mesos masters. Override them in the inventory or with -e.
-
 # curl queries the master's state.
 mesos_master_packages: [curl]
-
 mesos_master_address: ${cluster_own_address}
 mesos_master_hostname: ${inventory_hostname}
 mesos_masters: ${groups.mesos_master?sort?map(host -> cluster_addresses[host])}
 mesos_cluster: plumb
-
-# More flags by name, for example {agent_ping_timeout: 20secs}.
 mesos_master_flags: {}
-
-# With mesos_authentication: true, agents, frameworks and HTTP clients must log in as plumb with mesos_secret. Set both for all hosts.
 mesos_master_secrets_dir: /etc/mesos/master-secrets
 mesos_master_authentication_flags:
   credentials: ${mesos_master_secrets_dir}/accepted.json
@@ -21,12 +14,8 @@ mesos_master_authentication_flags:
   http_framework_authenticators: basic
   authenticate_http_readonly: 'true'
   authenticate_http_readwrite: 'true'
-
 mesos_master_work_dir: /var/lib/mesos/master
 mesos_master_settings_file: /etc/mesos/master.env
 mesos_master_unit_file: /etc/systemd/system/mesos-master.service
-
-# See `plumb doc mesos_master`.
 mesos_allow_registry_loss: false
-# How long to wait for a healthy master, in seconds.
 mesos_master_patience: 60

@@ -1,15 +1,6 @@
 # Removes what tasks/main.yml sets up. curl stays: other programs may use it.
-- name: check for the unit
-  stat:
-    path: ${mesos_master_unit_file}
-  register: mesos_master_unit
-
 - name: stop the master
-  service:
-    name: mesos-master
-    state: stopped
-    enabled: false
-  when: mesos_master_unit.stat.exists
+  service: {name: mesos-master, state: stopped, enabled: false, must_exist: false}
 
 - import_tasks: ../../mesos_program/tasks/absent.yml
   vars:

@@ -45,7 +45,7 @@
   register: mesos_unit_written
 
 - import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: mesos-master, cluster_unit_variables: MESOS_|LIBPROCESS_}
+  vars: {cluster_unit: mesos-master}
 
 - import_tasks: ../../mesos_program/tasks/announce_restart.yml
   vars:

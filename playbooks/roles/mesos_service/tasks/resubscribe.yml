@@ -9,16 +9,9 @@
   block:
     - import_tasks: credential.yml
 
-    - when: ((mesos_credential_written.changed)!false) || ((mesos_credential_removed.changed)!false)
-      block:
-        - name: update the scheduler
-          copy:
-            src: scheduler.py
-            dest: ${mesos_scheduler_program}
-            mode: '0755'
-
-        - name: subscribe with the new credential
-          shell:
-            cmd: >-
-              systemctl restart mesos-scheduler &&
-              '${mesos_scheduler_program}' subscribed --config='${mesos_scheduler_config}' --seconds=${mesos_services_patience}
+    - name: subscribe with the new credential
+      shell:
+        cmd: >-
+          systemctl restart mesos-scheduler &&
+          '${mesos_scheduler_program}' subscribed --config='${mesos_scheduler_config}' --seconds=${mesos_services_patience}
+      when: ((mesos_credential_written.changed)!false) || ((mesos_credential_removed.changed)!false)

@@ -1,8 +1,9 @@
 #!/bin/sh
 # usage: URL TOKEN_FILE OPENS [SECONDS]    Prints the state of the page. With SECONDS it waits instead, and fails with the text of standard input.
-# A user's certificate does not name the loopback address. The page of a notebook needs the kernels and nbconvert's formats; asking
+# A user's certificate does not name the loopback address, and a request without the token needs no trust.
+# The page of a notebook needs the kernels and nbconvert's formats; asking
 # for these works without a file. The first such request imports many packages.
-case $1 in https://127.0.0.1:*) trust=--insecure ;; *) trust= ;; esac
+case ${2:+token},$1 in ,* | *,https://127.0.0.1:*) trust=--insecure ;; *) trust= ;; esac
 get() { curl -q --silent $trust --noproxy '*' --max-time 10 --output /dev/null --write-out '%{http_code}' "$@"; }
 login() { { [ -z "$2" ] || sed 's/^/Authorization: token /' "$2"; } | get --header @- --max-time "$3" "$1"; }
 page() {

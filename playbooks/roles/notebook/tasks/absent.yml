@@ -1,29 +1,6 @@
 # Removes what tasks/main.yml sets up, except the files. The packages stay: other programs may use them.
-- name: check for the unit
-  stat:
-    path: ${notebook_unit_file}
-  register: notebook_unit
-
-- when: notebook_unit.stat.exists
-  block:
-    - name: stop notebook-sync
-      service:
-        name: notebook-sync
-        state: stopped
-        enabled: false
-
-    - name: check for the Syncthing of plumb 0.3
-      stat:
-        path: ${dirname(notebook_config)}/config.xml
-      register: notebook_syncthing
-
-    - name: remove Syncthing
-      apt:
-        name: syncthing
-        state: absent
-        purge: true
-        autoremove: ${teardown_autoremove}
-      when: notebook_syncthing.stat.exists
+- name: stop notebook-sync
+  service: {name: notebook-sync, state: stopped, enabled: false, must_exist: false}
 
 # The record of which copy is the newest stays with the files.
 - name: remove the files of notebook-sync

@@ -7,7 +7,7 @@
     cause: |-
       <#compress>
       <#if notebook_moves!false>its files move
-      <#elseif [docker_configured!{}, docker_logs_limited!{}, docker_restarted!{}]?filter(task -> ((task.diff.after.dockerd)!"")?starts_with("restarted: containers stop"))?has_content || (docker_flags.changed)!false>dockerd restarts
+      <#elseif ((docker_configured.diff.after.dockerd)!"")?starts_with("restarted: containers stop") || (docker_flags.changed)!false>dockerd restarts
       <#elseif (mesos_agent_retired.changed)!false>its host leaves the agents
       <#elseif ansible_play_hosts?filter(host -> (hostvars[host].cluster_token.changed)!false)?size == ansible_play_hosts?size>its token changes
       <#elseif (images_rebuilt![])?seq_contains(jupyter_image)>it gets a new image

@@ -8,3 +8,6 @@ notebook_unit_file: /etc/systemd/system/notebook-sync.service
 notebook_unit_inputs: >-
   ${[notebook_unit_file, notebook_config, notebook_secret_file] + notebook_program_parts?map(part -> notebook_program_dir + "/" + part + ".py")}
 notebook_subdirectories: [files, history, incoming, gate, state]
+notebook_public_address: ${hostvars[inventory_hostname].ansible_host!inventory_hostname}
+# Another host that has curl; one of this run if there is any.
+notebook_asker: ${(difference(ansible_play_hosts + (groups.proxy![]), [inventory_hostname]) + [inventory_hostname])?first}

@@ -144,7 +144,7 @@ preflight_all_parts:
   - if: ${preflight_has.mesos_master?? && !bool(mesos_from_package) && !mesos_master_url?has_content && (mesos_master_packages![])?size < 2}
     problem: &no_mesos >-
       No source of Mesos is set. Set mesos_package_repository, mesos_package_file, or mesos_package_url and mesos_package_checksum to the
-      package of ClusterD, which continues Apache Mesos; see docs/cluster.md. Or set stack: swarm, which needs no download.
+      package of ClusterD, which continues Apache Mesos; see docs/guide/cluster.md. Or set stack: swarm, which needs no download.
 
   - if: ${preflight_has.mesos_agent??}
     unit: mesos-agent
@@ -179,9 +179,6 @@ preflight_all_parts:
   - if: ${preflight_has.proxy?? && http_proxy_token?has_content && http_proxy_token?length < 16}
     problem: http_proxy_token has fewer than 16 characters, so others could guess it and redirect requests. Remove it, and plumb generates one.
 
-  - if: ${preflight_has.proxy?? && http_proxy_tls_certificate?has_content && !hostvars[inventory_hostname].http_proxy_tls??}
-    warning: "http_proxy_tls_certificate has no effect, and the proxy serves plain HTTP. Set http_proxy_tls: true."
-
   - if: ${stack == "mesos" && preflight_missing_groups?has_content}
     warning: The inventory lacks groups that the stack mesos needs, so their plays do nothing. Add ${preflight_missing_groups?join(", ")}.
 
@@ -198,15 +195,6 @@ preflight_all_parts:
     systems: [debian, ubuntu]
     space: {/var/lib: 512}
 
-  # An inventory that does not decide on a protection runs without it.
-  - if: ${preflight_has.docker?? && !hostvars[inventory_hostname].jupyter_authentication??}
-    warning: "everybody who reaches a proxy can run commands in the notebook. Set jupyter_authentication: true, or false to accept that."
-  - if: ${!hostvars[inventory_hostname].cluster_firewall??}
-    warning: "the ports of the cluster are open to the whole network. Set cluster_firewall: true, or false to accept that."
-  - if: ${preflight_has.etcd?? && !hostvars[inventory_hostname].etcd_tls??}
-    warning: "everybody who reaches etcd can change its data. Set etcd_tls: true, or false to accept that."
-  - if: ${preflight_has.mesos_master?? && !hostvars[inventory_hostname].mesos_authentication??}
-    warning: "everybody who reaches Mesos can run commands as root. Set mesos_authentication: true, or false to accept that."
   - if: ${preflight_has.docker?? && !bool(notebook_keep_files) && !hostvars[inventory_hostname].notebook_keep_files??}
     warning: "the notebook's files outside its own volumes end with its container. Set notebook_keep_files: true, or false to accept that."
 

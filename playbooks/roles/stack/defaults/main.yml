@@ -1,2 +1,1 @@
-# The stack that the hosts are about to get.
 stack_wanted: ${stack}

@@ -15,10 +15,3 @@
   preflight:
     refusals: ${stack_refusals![]}
   when: ansible_play_hosts?filter(host -> hostvars[host].stack_refusals?has_content)?has_content
-
-- name: warn of what the inventory has not decided
-  preflight:
-    warnings: ["${stack_left_out}", "${stack_unasked_provider}"]
-  when: stack_left_out?has_content || stack_unasked_provider?has_content
-  vars:
-    stack_unasked_provider: ${(network_provider_exclusive??)?then("", stack_second_provider)}

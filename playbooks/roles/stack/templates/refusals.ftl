@@ -8,14 +8,23 @@ the container network ${name} has the range ${network[3]}, but ${range} is decla
       plumb apply playbooks/remove-network.yml -e remove_network=yes && plumb up
 
 </#list>
-<#if bool(network_provider_exclusive!false)>
-${stack_second_provider}
+<#if stack == "mesos">
+<#assign other = (network_provider == "calico")?then("weave", "calico")>
+<#if bool(network_provider_exclusive) && stack_running.stdout_lines?seq_contains("provider " + other)>
+${other?cap_first} runs, but network_provider is ${network_provider}, and two providers must not share a range. A cluster can change its provider only after playbooks/teardown.yml. If both run on purpose, set "network_provider_exclusive: false". If the cluster does not use ${other?cap_first}, remove it:
+      plumb run ${inventory_hostname} <#if other == "weave">-m weave -a state=absent<#else>-a 'docker rm --force calico-node'</#if>
 
 </#if>
-<#if stack == "mesos">
-<#if hostvars[inventory_hostname].jupyter_address?? && !cidr_contains(container_cidr, jupyter_address)>
+<#if !cidr_contains(container_cidr, jupyter_address)>
 jupyter_address is ${jupyter_address}, which is outside of container_cidr, ${container_cidr}. Change both together.
 
+<#elseif bool(ssh_containers)>
+<#list cluster_ssh_containers?filter(ssh -> ssh.host == inventory_hostname) as ssh>
+<#if ssh.ip?keep_after_last(".")?number gt 254 || !cidr_contains(container_cidr, ssh.ip) || cluster_service_addresses?seq_contains(ssh.ip)>
+${ssh.name} would get ${ssh.ip}, which a service of mesos_services has or container_cidr lacks. The ssh containers follow jupyter_address: choose another one, or set "ssh_containers: false".
+
+</#if>
+</#list>
 </#if>
 <#if network_provider != "calico" && calico_pools?has_content>
 calico_pools needs network_provider: calico. Remove the pools.

@@ -293,11 +293,8 @@ class Host:
                                for line in lines if (name := line.partition(" ")[2]) in self.settings["unpaused"]))
 
     def read_mesh(self) -> None:
-        calicoctl = self.settings["calicoctl"]
-        if run(*calicoctl, "config", "get", "nodeToNodeMesh", patience=4 * PATIENCE) != "off":
-            return
-        if self.settings["mesh_is_declared"] or not json.loads(run(*calicoctl, "get", "bgpPeer", "--output=json")):
-            self.add("calico", "Calico's BGP mesh is off. With calico_mesh: true, plumb up turns it on; calico_mesh: false accepts it")
+        if run(*self.settings["calicoctl"], "config", "get", "nodeToNodeMesh", patience=4 * PATIENCE) == "off":
+            self.add("calico", "Calico's BGP mesh is off. plumb up turns it on; calico_mesh: false accepts it")
 
     def read_swarm(self) -> None:
         swarm = json.loads(run("docker", "info", "--format={{json .Swarm}}"))

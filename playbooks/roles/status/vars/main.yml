@@ -6,7 +6,7 @@ status_settings:
   etcd_unit: ${etcd_unit}
   etcd_tls: ${bool(etcd_tls)}
   etcd_port: ${int(etcd_client_port)}
-  etcd_members: ${bool(etcd_refuse_other_members!false)?then((groups.etcd![])?map(member -> (hostvars[member].etcd_name)!member), [])}
+  etcd_members: ${bool(etcd_refuse_other_members)?then((groups.etcd![])?map(member -> (hostvars[member].etcd_name)!member), [])}
   network: ${network_provider}
   zookeeper_port: ${int(zookeeper_client_port)}
   mesos_master: ${mesos_master_address!cluster_addresses[inventory_hostname]}:${mesos_master_port}
@@ -27,13 +27,12 @@ status_settings:
   host: ${inventory_hostname}
   notebook_path: ${cluster_notebook_path}
   stand_ins: ${cluster_stand_ins}
-  network_is_exclusive: ${bool(network_provider_exclusive!false)}
+  network_is_exclusive: ${bool(network_provider_exclusive)}
   # One host asks for all.
   calicoctl: >-
-    ${(stack == "mesos" && network_provider == "calico" && bool(calico_mesh!true)
+    ${(stack == "mesos" && network_provider == "calico" && bool(calico_mesh)
     && inventory_hostname == (intersect(ansible_play_hosts, groups.docker![])?first)!"")?then(
     ["env"] + calico_environment?keys?map(name -> name + "=" + calico_environment[name]) + [calicoctl], [])}
-  mesh_is_declared: ${calico_mesh??}
   unpaused: ${difference(cluster_service_names, cluster_paused_services)}
   agent_work_dir: ${mesos_agent_work_dir!"/var/lib/mesos/agent"}
   stops: ${ansible_play_hosts?map(host -> (hostvars[host].status_stops.stdout_lines)![])}

@@ -1,15 +1,6 @@
 # Removes what the stack "swarm" sets up. A swarm that the stack did not make is left to the removal of docker.
-- name: check for the relay's unit
-  stat:
-    path: ${swarm_relay_unit_file}
-  register: swarm_relay_unit
-
 - name: stop the relay
-  service:
-    name: jupyter-relay
-    state: stopped
-    enabled: false
-  when: swarm_relay_unit.stat.exists
+  service: {name: jupyter-relay, state: stopped, enabled: false, must_exist: false}
 
 - name: remove the relay's unit
   file:

@@ -96,4 +96,4 @@
   include_tasks: ssh.yml
   loop: ${cluster_ssh_containers?filter(ssh -> ansible_play_hosts?seq_contains(ssh.host))}
   loop_control: {label: "${item.name}"}
-  when: swarm_state == "present" && hostvars[inventory_hostname].ssh_containers??
+  when: swarm_state == "present"

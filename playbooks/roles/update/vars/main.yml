@@ -3,6 +3,6 @@ update_problems: >-
   ${dict2items(from_json(status_found.stdout).problem_kinds)
   ?filter(problem -> !update_harmless_kinds?seq_contains(problem.value))?map(problem -> problem.key)}
 update_harmless_kinds: >-
-  ${["availability", "backup", "renewal", "workload"] + bool(preflight_strict!false)?then([], ["calico", "crashes", "member"])}
+  ${["availability", "backup", "renewal", "workload"] + bool(preflight_strict)?then([], ["calico", "crashes", "member"])}
 update_notebook_hosts: >-
   ${[(stack == "swarm")?then(swarm_jupyter_hosts!jupyter_hosts![], jupyter_hosts![]), groups.docker]?filter(hosts -> hosts?has_content)?first}

@@ -1,10 +1,5 @@
-- name: find the unit that repairs addresses
-  stat: {path: /etc/systemd/system/weave-addresses.service}
-  register: weave_unit
-
 - name: stop repairing addresses
-  service: {name: weave-addresses, state: stopped, enabled: false}
-  when: weave_unit.stat.exists
+  service: {name: weave-addresses, state: stopped, enabled: false, must_exist: false}
 
 - name: remove the docker network
   docker_network:

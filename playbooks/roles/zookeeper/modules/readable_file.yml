@@ -13,3 +13,4 @@ properties:
     wanted: '"0644"'
     # Unlike chmod, a write follows no link that the user could put there.
     steps: [{write: "${path}", content: "${text}\n", mode: '0644'}]
+footprint: [{adjusts: "${path}"}]

@@ -1,15 +1,6 @@
 # Removes what tasks/main.yml sets up, data included.
-- name: check for the unit
-  stat:
-    path: ${zookeeper_unit_file}
-  register: zookeeper_unit
-
 - name: stop the server
-  service:
-    name: zookeeper
-    state: stopped
-    enabled: false
-  when: zookeeper_unit.stat.exists
+  service: {name: zookeeper, state: stopped, enabled: false, must_exist: false}
 
 - name: remove the unit
   file:

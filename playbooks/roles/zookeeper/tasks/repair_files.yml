@@ -6,4 +6,4 @@
   loop: ["${zookeeper_config}", "${zookeeper_data_dir}/myid"]
 
 - import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: zookeeper, cluster_unit_variables: JAVA_TOOL_OPTIONS|_JAVA_OPTIONS|JDK_JAVA_OPTIONS}
+  vars: {cluster_unit: zookeeper}

@@ -63,10 +63,8 @@ class ClusterSettingsTest {
         .isZero();
     Path inventory = folder.resolve("inventory/hosts.yml");
     Files.writeString(
-        inventory, Files.readString(inventory).replace("backup_schedule:", "backup_shedule:"));
-    Files.writeString(
         inventory,
-        "    jupyter_apt_package: [ffmpeg]\n    backup_retention: 3\n    owner: ann\n",
+        "    backup_shedule: daily\n    jupyter_apt_package: [ffmpeg]\n    backup_retention: 3\n    owner: ann\n",
         StandardOpenOption.APPEND);
 
     assertThat(plumb("lint", folder + "/site.yml", "-i", inventory.toString(), "--strict"))
@@ -185,11 +183,11 @@ class ClusterSettingsTest {
           mesos_agent | mesos_agent_more_flags | owner: ann                                        | {"executor_registration_timeout":"5mins"}
           mesos_agent | mesos_agent_more_flags | mesos_agent_flags: {gc_delay: 1days}              | {"executor_registration_timeout":"5mins","gc_delay":"1days"}
           mesos_agent | mesos_agent_more_flags | mesos_agent_flags: {}                             | {}
-          docker      | docker_log_settings    | container_log_megabytes: 10                       | {"log-opts":{"max-size":"10m","max-file":"3"}}
-          docker      | docker_own_settings    | container_log_megabytes: 10; docker_settings: {log-opts: {tag: a}} | {"log-opts":{"tag":"a"}}
-          docker      | docker_own_settings    | container_log_megabytes: 10; container_log_keep_limit: true; docker_settings: {mtu: 1400} | {"mtu":1400}
-          docker      | docker_own_settings    | container_log_megabytes: 10; container_log_keep_limit: true; docker_settings: {log-opts: {max-file: '5'}} | {"log-opts":{"max-size":"10m","max-file":"5"}}
-          docker      | docker_own_settings    | container_log_megabytes: 10; container_log_keep_limit: true; docker_settings: {log-driver: journald} | {"log-driver":"journald"}
+          docker      | docker_own_settings    | owner: ann                                        | {"log-opts":{"max-size":"10m","max-file":"3"}}
+          docker      | docker_own_settings    | container_log_megabytes: 0                        | {}
+          docker      | docker_own_settings    | docker_settings: {mtu: 1400}                      | {"mtu":1400,"log-opts":{"max-size":"10m","max-file":"3"}}
+          docker      | docker_own_settings    | docker_settings: {log-opts: {max-file: '5'}}      | {"log-opts":{"max-size":"10m","max-file":"5"}}
+          docker      | docker_own_settings    | docker_settings: {log-driver: journald}           | {"log-driver":"journald"}
           """)
   void addsAKeyToTheDefaults(String role, String variable, String settings, String expected)
       throws IOException {

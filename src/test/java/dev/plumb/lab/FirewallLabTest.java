@@ -37,7 +37,16 @@ class FirewallLabTest {
   @TempDir Path folder;
 
   private static Ran firewall(String vars) {
-    return plumb("apply", "playbooks/firewall.yml", "-l", "node0", "-e", vars).endedWith(0);
+    return plumb(
+            "apply",
+            "playbooks/firewall.yml",
+            "-l",
+            "node0",
+            "-e",
+            vars,
+            "-e",
+            "{cluster_hosts: []}")
+        .endedWith(0);
   }
 
   private static boolean pings(String from) {
@@ -89,7 +98,7 @@ class FirewallLabTest {
                 "-l",
                 "node0",
                 "-e",
-                "{firewall_http_only: true, firewall_admit_cluster: false}",
+                "{firewall_http_only: true, cluster_hosts: []}",
                 "--report",
                 "json=" + report)
             .endedWith(0);

@@ -65,15 +65,6 @@ class FirewallPlaybookLabTest {
     assertThat(output("node0", "iptables -S INPUT")).contains("-P INPUT DROP");
   }
 
-  @Test
-  void opensIpv6AgainWithoutItsSetting() {
-    converge(HTTP_ONLY);
-
-    converge("firewall_ipv6: null");
-
-    assertPolicies("ACCEPT");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"firewall_persist: true", "firewall_persist: false"})
   void takesItsOwnPolicyBack(String persistence) {
@@ -118,7 +109,7 @@ class FirewallPlaybookLabTest {
     assertThat(openPorts()).isEqualTo("22 80");
     converge(HTTP_ONLY + ", firewall_managed_from: [192.168.0.0/16]");
     assertThat(openPorts()).isEqualTo("80");
-    converge(HTTP_ONLY + ", firewall_ipv6: false");
+    converge(HTTP_ONLY + ", firewall_ipv6_rules: [{jump: ACCEPT}]");
     assertThat(openPorts()).isEqualTo("22 80 81");
     converge("firewall_refuse: [192.0.2.7, 'fd00:41::2']");
     assertThat(openPorts()).isEmpty();

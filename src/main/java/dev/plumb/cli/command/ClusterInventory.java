@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The inventory of a new cluster project, with all its settings.
+ * The inventory of a new cluster project.
  *
  * @param hosts empty for those of the example
  */
@@ -169,8 +169,8 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
     StringBuilder text =
         new StringBuilder(
             """
-            # The hosts of the cluster, and below them its settings. Do not change the names of the hosts once it exists.
-            # After an edit, "plumb up -C" shows the changes and "plumb up" makes them. playbooks/README.md shows where each setting acts.
+            # The hosts of the cluster. Do not change the names of the hosts once it exists.
+            # After an edit, "plumb up -C" shows the changes and "plumb up" makes them. playbooks/README.md shows the settings that you can add to vars.
 
             cluster:
               children:

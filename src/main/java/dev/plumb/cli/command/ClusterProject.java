@@ -56,9 +56,6 @@ record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironmen
     } catch (IOException e) {
       throw incomplete(e.getMessage() + " cannot be read");
     }
-    files.add(
-        "inventory/group_vars/all.yml",
-        "# The settings are in ../hosts.yml. A variable in this file would take precedence.\n");
     return files.writeTo(target);
   }
 

@@ -24,20 +24,21 @@ class InitCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   @Test
-  void writesAValidProjectWithAllProtections() {
+  void writesAValidProjectWithAllProtections() throws IOException {
     Path project = folder.resolve("my cluster");
 
     assertThat(plumb("init", "--cluster", project.toString())).as(output()).isZero();
 
-    assertThat(project.resolve("inventory/hosts.yml"))
-        .content()
-        .contains(
-            "jupyter_authentication: true",
-            "cluster_firewall: true",
-            "etcd_tls: true",
-            "http_proxy_tls: true",
-            "mesos_authentication: true",
-            "cluster_allow_public: false");
+    assertThat(Files.readAllLines(project.resolve("inventory/hosts.yml")))
+        .filteredOn(line -> line.matches(" {4}\\w+: .*"))
+        .map(line -> line.strip().split(":")[0])
+        .containsExactly(
+            "ansible_user",
+            "ansible_become",
+            "stack",
+            "etcd_cluster_token",
+            "base_image",
+            "jupyter_version");
     assertThat(project.resolve("inventory/lab.yml")).doesNotExist();
     assertThat(project.resolve("plumb.yml")).content().contains("inventory: inventory/hosts.yml");
     assertThat(project.resolve("templates/jupyter/Dockerfile.ftl")).exists();
@@ -50,25 +51,12 @@ class InitCommandTest {
 
   /** {@code -Dplumb.record=true} writes it. */
   @Test
-  void writesTheInventoryOfTheCloneButForOverriddenAndNewSettings() throws IOException {
+  void writesTheInventoryOfTheCloneButForTheToken() throws IOException {
     assertThat(plumb("init", "--cluster", folder.toString(), "--linked")).isZero();
     Path inventory = Path.of("inventory/hosts.yml");
-    String text = Files.readString(folder.resolve(inventory));
-    for (String file : List.of("group_vars/all.yml", "group_vars/mesos_framework.yml")) {
-      for (String line : Files.readAllLines(inventory.resolveSibling(file))) {
-        if (line.matches("\\w+:.*")) {
-          String entry =
-              "(?m)^ {4}(%s):.*\n( {6}.*\n)*".formatted(line.substring(0, line.indexOf(':')));
-          text = text.replaceFirst(entry, "    # $1 is in " + file + ".\n");
-        }
-      }
-    }
-    // A cluster that runs from the released file must get no restart, image or rule from these.
-    String forNewClusters =
-        "container_log_keep_limit|jupyter_(shared_memory_percent|init|trash)|backup_schedule|calico_mesh"
-            + "|cluster_login_commands|network_provider_exclusive|firewall_ipv6|(firewall|links)_in_up";
-    text = text.replaceAll("(?m)^ {4}(" + forNewClusters + "):", "    # $1:");
-    text += "\n    # ---- for -e stack=swarm\n\n    swarm_availability: active\n";
+    String text =
+        Files.readString(folder.resolve(inventory))
+            .replaceFirst("etcd_cluster_token: .*", "# etcd_cluster_token: a-name-of-your-own");
     if (Boolean.getBoolean("plumb.record")) {
       Files.writeString(inventory, text);
     }

@@ -89,8 +89,7 @@ class ClusterSettingsPageTest {
 
             <!-- Generated from playbooks/roles/cluster/meta/argument_specs.yml and the roles' defaults. -->
 
-            Set these in `inventory/hosts.yml`, or for one run with `-e`. The defaults are those of an inventory that lacks the setting; a new project chooses others for some.
-            A computed default is in its role's `defaults/main.yml`.
+            Set these in `inventory/hosts.yml`, or for one run with `-e`. A computed default is in its role's `defaults/main.yml`.
 
             Each run warns of a [misspelt name](../guide/variables.md#misspelt-names), a wrong type and an unknown key. The first command below does so without a host. The second writes a schema for your editor.
 

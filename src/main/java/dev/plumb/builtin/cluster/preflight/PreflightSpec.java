@@ -89,7 +89,7 @@ record PreflightSpec(
         Optional<String> alternative,
     @Arg(
             doc = "Strings to report as a warning. Empty strings are ignored.",
-            example = "['etcd_tls is not set.']")
+            example = "['No backup is made.']")
         List<String> warnings,
     @Arg(
             doc = "Strings that refuse the run with status 6. Empty strings are ignored.",

@@ -7,158 +7,18 @@
 @mesos
     # etcd, docker 20.10, Calico and Mesos, on Debian 12. Another stack needs a teardown first.
     stack: mesos
+    # Keeps this cluster apart from others. Read only when it is founded.
+    etcd_cluster_token: @TOKEN@
+    # The package of ClusterD, which continues Apache Mesos, and the digest of calicoctl.
+    # mesos_package_file: /path/to/aventer-mesos.deb
+    # calicoctl_checksum: sha256:DIGITS
 @swarm
     # docker's own swarm, on Debian 12 or 13, or Ubuntu 24.04 or 26.04. Another stack needs a teardown first.
     stack: swarm
-@mesos
-
-    # ---- etcd: its members are the hosts of the group etcd
-
-    # Keeps this cluster apart from others. Read only when it is founded.
-    etcd_cluster_token: @TOKEN@
-    # For example {ETCD_AUTO_COMPACTION_RETENTION: 1h}.
-    etcd_settings: {}
-    etcd_tls: true
-    # A member that is not in the group fails a run.
-    etcd_refuse_other_members: true
-    # In root's login shell, etcdctl and calicoctl need no address or certificate.
-    cluster_login_commands: true
-@all
-
-    # ---- dockerd
-
-    # Its flags, as keys of daemon.json: for example {max-concurrent-downloads: 5}.
-    docker_settings: {}
-    # Each container keeps three log files of this size, also beside other log-opts.
-    container_log_megabytes: 10
-    container_log_keep_limit: true
-@mesos
-    # The cluster store. Default: the host's own member of etcd, or all members for a host without one.
-    # docker_cluster_store: etcd://10.0.0.1:2379
-
-    # ---- the Calico node
-
-    # calico (routed) or weave (an overlay; slower, any topology). Choose before the first run.
-    network_provider: calico
-    network_provider_exclusive: true
-    # calicoctl_checksum: sha256:DIGITS
-    # calico_node_image: quay.io/calico/node:v1.1.3
-    # always, on a network that checks source addresses, as most clouds do.
-    # calico_ipip: never
-    # More options of "calicoctl node run", for example {as: "64513"}.
-    calico_node_options: {}
-    # Each node has a BGP session with each other. false, if you have route reflectors.
-    calico_mesh: true
-
-    # ---- IP pools
-
-    # The first pool, and the notebook's address in it.
-    container_cidr: 192.0.2.0/24
-    jupyter_address: 192.0.2.100
-    # Further pools, for example [{cidr: 198.51.100.0/24, network: batch}].
-    calico_pools: []
-@swarm
-
-    # ---- the swarm: its nodes are the hosts of the group docker
-
-    # The range of its overlay network.
-    container_cidr: 192.0.2.0/24
-    # The range of its other networks. Read only when it is founded.
+    # A range that the hosts do not use, for its networks. Read only when it is founded.
     swarm_address_pool: @POOL@
-    # Default: the first three hosts.
-    # swarm_managers: [node0, node1, node2]
-    # A node that was drained by hand is activated again.
-    swarm_availability: active
 @all
 
-    # ---- images
-
+    # The versions in the images. templates/jupyter/Dockerfile.ftl takes lines of your own.
     base_image: debian:12.12
-    # The notebook's version, and more packages from PyPI. templates/jupyter/Dockerfile.ftl takes lines of your own.
     jupyter_version: 7.6.3
-    jupyter_packages: []
-    # jupyter_index_url: https://mirror.example.com/simple
-    # Further images, for example [{name: "redis:7"}, {name: "app:latest", build: {template: app/Dockerfile.ftl}}].
-    container_images: []
-@mesos
-
-    # ---- Mesos: its layout is the groups zookeeper, mesos_master, mesos_agent and mesos_framework
-
-    # The package of ClusterD, which continues Apache Mesos.
-    # mesos_package_file: /path/to/aventer-mesos.deb
-    mesos_authentication: true
-    # The agents that may run the notebook.
-    jupyter_hosts: ${groups.mesos_agent}
-    # playbooks/roles/mesos_service/defaults/main.yml has the keys of a service.
-    mesos_services:
-      - name: jupyter
-        image: ${jupyter_image}
-        network: ${container_network}
-        ip: ${jupyter_address}
-        # What Mesos reserves. The limits are jupyter_cpus and jupyter_memory.
-        cpus: 0.5
-        mem: ${cluster_notebook_memory}
-        hosts: ${jupyter_hosts}
-@all
-
-    # ---- the notebook
-
-    # It requires a token.
-    jupyter_authentication: true
-    # jupyter_base_url: /notebook
-    # In megabytes: auto is nearly half of the smallest host's. A part of it can be shared memory.
-    jupyter_memory: auto
-    jupyter_shared_memory_percent: 50
-@mesos
-    jupyter_init: true
-@all
-    # A deleted file is in earlier-versions, so it needs no trash.
-    jupyter_trash: false
-    # Where each host keeps its files. After a change, plumb up moves them.
-    notebook_dir: /var/lib/plumb-notebooks
-    # Each host runs a container to which the notebook can log in: ssh ssh-node0
-    ssh_containers: true
-
-    # ---- backups, which each host keeps in /var/backups/plumb-cluster/generations
-
-    backup_schedule: daily
-    backup_generations: 7
-
-    # ---- access
-
-    # Port 8888 serves HTTPS, with a certificate of the cluster's own CA unless you name yours.
-    http_proxy_tls: true
-    # http_proxy_tls_certificate: /path/to/fullchain.pem
-    # http_proxy_tls_key: /path/to/key.pem
-    # The port is meant for everybody: plumb status tries it, and firewall_http_only leaves it open.
-    http_proxy_public: true
-    # Only the hosts above reach the other ports, and they must use private addresses among themselves.
-    cluster_firewall: true
-    cluster_allow_public: false
-    # A drop-in that overrides a unit of the cluster fails an apply.
-    cluster_refuse_drop_ins: true
-    # A closed port between the hosts, or a source that fails, stops the first run before any change.
-    preflight_strict: true
-    # Flags that somebody adds to a daemon, routes that are not declared, and a pulled image that differs between hosts are repaired.
-    cluster_repair_flags: true
-    http_proxy_exclusive: true
-    container_images_identical: true
-
-    # ---- packet filters
-
-    firewall_in_up: true
-    firewall_ipv6: true
-    # firewall_refuse: [192.168.199.116]
-    # firewall_drop_macs: ["ac:bc:32:d2:6d:b3"]
-    # firewall_no_ping: [192.168.199.116]
-    # Closes all ports but 80, SSH and the notebook's. The hosts still reach each other.
-    # firewall_http_only: true
-    firewall_admit_cluster: true
-
-    # ---- links
-
-    links_in_up: true
-    # links_bridge: br0
-    # links_bridge_ports: [eth1, eth2]
-    # links_namespaces: [{name: blue, address: 10.20.0.2/24}]
-    # links_vlan: {id: 10, namespace: blue, address: 10.30.0.1/24, peer_address: 10.30.0.2/24}
