@@ -10,14 +10,19 @@ from hosts import PROGRAM
 
 sys.path.insert(0, str(PROGRAM.parent))
 peers, store = map(importlib.import_module, ("peers", "store"))
-SAMPLE = Path(__file__).parents[1] / "released/0.4.0/notebook.tar"
+SAMPLES = Path(__file__).parents[1] / "released"
 
 
 class Released(unittest.TestCase):
     def test_continues_the_copy_and_the_history(self) -> None:
+        for release in "0.4.0", "0.7.0":
+            with self.subTest(release):
+                self.continue_with(SAMPLES / release / "notebook.tar")
+
+    def continue_with(self, sample: Path) -> None:
         top = Path(self.enterContext(tempfile.TemporaryDirectory()))
         # Not tarfile, which rounds the times that the digest of a snapshot covers.
-        subprocess.run(["tar", "-xpf", SAMPLE, "--no-same-owner", "-C", top], check=True)
+        subprocess.run(["tar", "-xpf", sample, "--no-same-owner", "-C", top], check=True)
         copy = store.Store(peers.Settings("node0", {}, 0, str(top), "", "", 30, 100))
         newest = copy.history.snapshots()[-1]
 

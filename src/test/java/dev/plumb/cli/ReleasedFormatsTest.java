@@ -217,22 +217,39 @@ class ReleasedFormatsTest {
 
   @Test
   void restoresAScheduledBackup() throws IOException {
+    String restore =
+        """
+        ETCD= bash "$0" unpack keep-ca <<<sample
+        echo $(tar -xOf notebooks/incoming/*.tar ./thesis), $(cat notebooks/history/set-aside/*/notes), $(cat secrets/notebook)
+        """;
+
+    assertThat(withBackup("0.5.0", restore)).isEqualTo("saved, aside, sample token\n");
+  }
+
+  @Test
+  void restoresABackupWithEtcd() throws IOException {
+    String restore =
+        """
+        ETCD=$PWD/etcd bash "$0" unpack keep-ca <<<released
+        tar -xOf notebooks/incoming/*.tar ./thesis.txt
+        tar -xzOf etcd/restore.tar.gz | grep -ao 'kept-v[23]' | sort -u
+        """;
+
+    assertThat(withBackup("0.7.0", restore)).isEqualTo("etcd\nmy thesis\nkept-v2\nkept-v3\n");
+  }
+
+  /** Returns the output of a script whose $0 is the cluster's program for backups. */
+  private String withBackup(String release, String script) throws IOException {
     Project host = new Project(folder);
     host.launcher.addAll(List.of("bash", "-ec"));
     Needs.programs("gpg");
     assumeTrue(host.plumb("[ $(id -u) = $(id -g) ]") == 0, "needs a group with the user's number");
-    Files.copy(SAMPLES.resolve("0.5.0/backup.gpg"), folder.resolve("restore.gpg"));
-    String restore =
-        """
-     WORK=$PWD NOTEBOOKS=$PWD/notebooks SECRETS=$PWD/secrets ETCD= NOTEBOOK_UID=$UID bash "$0" unpack keep-ca <<<sample
-     echo $(tar -xOf notebooks/incoming/*.tar ./thesis), $(cat notebooks/history/set-aside/*/notes), $(cat secrets/notebook)
-     """;
-
+    Files.copy(SAMPLES.resolve(release + "/backup.gpg"), folder.resolve("restore.gpg"));
     host.plumb(
-        restore,
+        "export WORK=$PWD NOTEBOOKS=$PWD/notebooks SECRETS=$PWD/secrets NOTEBOOK_UID=$UID\n"
+            + script,
         Path.of("playbooks/roles/backup/files/cluster-archive").toAbsolutePath().toString());
-
-    assertThat(host.output()).isEqualTo("saved, aside, sample token\n");
+    return host.output();
   }
 
   @Test

@@ -178,9 +178,11 @@ class DaemonFallbackLabTest {
   }
 
   @Tag("long")
-  @Test
-  void restoresTheFilesThatAReleaseHasKept() throws IOException {
-    byte[] kept = Files.readAllBytes(Path.of("src/test/resources/released/0.5.0/daemons.tar"));
+  @ParameterizedTest
+  @ValueSource(strings = {"0.5.0", "0.7.0"})
+  void restoresTheFilesThatAReleaseHasKept(String release) throws IOException {
+    byte[] kept =
+        Files.readAllBytes(Path.of("src/test/resources/released", release, "daemons.tar"));
     apply(BAD, "killed=yes").endedWith(0);
     output(
         "node1",

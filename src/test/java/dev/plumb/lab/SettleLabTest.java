@@ -10,6 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The wait after a start. The server dies at a file or a connection, so no test depends on a time.
@@ -210,10 +212,11 @@ class SettleLabTest {
         .contains("shop.service on node2 ran before the run, and has failed (exit status 7)");
   }
 
-  @Test
-  void readsTheNoteOfARelease() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"0.6.0, 20270102-075231-246", "0.7.0, 20270105-063649-354"})
+  void readsTheNoteOfARelease(String release, String run) throws IOException {
     apply(RESTART, "auto");
-    String note = Files.readString(Path.of("src/test/resources/released/0.6.0/young"));
+    String note = Files.readString(Path.of("src/test/resources/released", release, "young"));
     // No process has this number.
     output(
         HOST,
@@ -222,6 +225,6 @@ class SettleLabTest {
                 .formatted(note.replaceFirst("\\d+", "9999999")));
 
     assertThat(LabHosts.check(folder, HOST, IN_SYNC).endedWith(0).out())
-        .contains("plumb undo 20270102-075231-246 --limit node2");
+        .contains("plumb undo " + run + " --limit node2");
   }
 }
