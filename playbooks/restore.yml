@@ -6,6 +6,7 @@
 
 - import_playbook: preflight.yml
 - import_playbook: stack.yml
+- import_playbook: alone.yml
 
 - name: restore the files and secrets
   hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$

@@ -410,7 +410,7 @@ class Host:
             try:
                 ends = ssl.cert_time_to_seconds(run("openssl", "x509", "-noout", "-enddate", "-in", path).partition("=")[2])
             except OSError:
-                self.add("certificate", f"the certificate {path} is missing or unreadable")
+                self.add("certificate", f"the certificate {path} is missing or unreadable. Run plumb up")
                 continue
             self.parts["certificates"].append({"name": name, "ends": ends})
             if ends < time.time():
