@@ -14,7 +14,7 @@ import java.util.Map;
  * Writes YAML in the layout of Ansible's filters, which use libyaml. SnakeYAML quotes and folds
  * strings differently, and a file with other bytes would change on every host.
  */
-final class YamlDump {
+public final class YamlDump {
 
   private final StringBuilder out = new StringBuilder();
   private final CallArgs options;
@@ -22,13 +22,14 @@ final class YamlDump {
   private final double width;
   private final Object flow;
   private final String style;
+  private final boolean quotesNumbers;
   private int lineStart;
   private boolean afterSpace = true;
 
   /** Whether the line has only indentation and the marks of items so far. */
   private boolean inIndentation = true;
 
-  private YamlDump(CallArgs options, boolean nice) {
+  private YamlDump(CallArgs options, boolean nice, boolean quotesNumbers) {
     long indent = options.integer("indent", nice ? 4 : 2);
     double wanted = options.has("width") ? PyNumbers.real(options.get("width")) : 0;
     this.options = options;
@@ -36,20 +37,30 @@ final class YamlDump {
     this.width = wanted < 0 ? Double.MAX_VALUE : wanted <= 2 * step ? 80 : wanted;
     this.flow = options.get("default_flow_style", nice ? (Object) false : Py.NONE);
     this.style = options.string("default_style", "");
+    this.quotesNumbers = quotesNumbers;
+  }
+
+  /** Unlike Ansible, this quotes a string that a reader of YAML 1.2 would take for a number. */
+  public static String nice(Object value, long indent, long width) {
+    CallArgs options = new CallArgs(List.of(), Map.of("indent", indent, "width", width));
+    return new YamlDump(options, true, true).document(value);
   }
 
   static String write(Object value, CallArgs options, boolean nice) {
-    YamlDump dump = new YamlDump(options, nice);
-    if (options.flag("canonical") || !dump.style.matches("['\"|]?")) {
+    return new YamlDump(options, nice, false).document(value);
+  }
+
+  private String document(Object value) {
+    if (options.flag("canonical") || !style.matches("['\"|]?")) {
       throw PyError.failure(
-          "The canonical form and the style " + Py.repr(dump.style) + " are not supported.");
+          "The canonical form and the style " + Py.repr(style) + " are not supported.");
     }
     if (options.flag("explicit_start")) {
-      dump.mark("---", true);
+      mark("---", true);
     }
-    dump.node(value, -1, false, false);
-    dump.indent(0);
-    return (dump.out + (options.flag("explicit_end") ? "...\n" : ""))
+    node(value, -1, false, false);
+    indent(0);
+    return (out + (options.flag("explicit_end") ? "...\n" : ""))
         .replace("\n", options.string("line_break", "\n"));
   }
 
@@ -162,7 +173,8 @@ final class YamlDump {
   }
 
   private void scalar(YamlScalar scalar, int column, boolean inBrackets, boolean isKey) {
-    String quote = scalar.style(style, inBrackets, isKey);
+    String wanted = quotesNumbers && scalar.looksLikeNumber() ? "'" : style;
+    String quote = scalar.style(wanted, inBrackets, isKey);
     if (!scalar.isString() && !quote.isEmpty()) {
       mark("!", true);
     }

@@ -24,6 +24,11 @@ record YamlScalar(String text, boolean isString) {
               + "|\\d{4}-\\d\\d-\\d\\d"
               + "|\\d{4}-\\d\\d?-\\d\\d?(?:[Tt]|[ \\t]+)\\d\\d?:\\d\\d:\\d\\d(?:\\.\\d*)?(?:[ \\t]*(?:Z|[-+]\\d\\d?(?::\\d\\d)?))?");
 
+  /** What only other readers take for a number, such as 1e3 and 08. */
+  private static final Pattern OTHER_NUMBER =
+      Pattern.compile(
+          "0[\\d_]++|[-+]?(?:\\.[\\d_]++|(?:\\d[\\d_]*+(?:\\.[\\d_]*+)?|\\.[\\d_]++)[eE][-+]?\\d++)");
+
   private static final Pattern NOT_PLAIN =
       Pattern.compile(
           "^(?:---|\\.\\.\\.|[ #,\\[\\]{}&*!|>'\"%@`]|[-?](?: |\\z))|:(?: |\\z)| #| \\z|\\n");
@@ -60,6 +65,10 @@ record YamlScalar(String text, boolean isString) {
             && c != 0xFEFF
             && c != 0x2028
             && c != 0x2029);
+  }
+
+  boolean looksLikeNumber() {
+    return isString && OTHER_NUMBER.matcher(text).matches();
   }
 
   boolean isShortLine() {

@@ -148,6 +148,13 @@ class FunctionsTest {
           password_hash('käse und brot', 'sha256', 'aaaaaaaaaaaaaaaa', 1000) | $5$rounds=1000$aaaaaaaaaaaaaaaa$geNqH.NF/iJsErptg8sHdjdW.7PxPmOHykJno/oDKE7
           human_to_bytes('1.5 MB')                      | 1572864
           to_nice_yaml('a: b')?trim                     | '''a: b'''
+          to_nice_yaml('1234e56')?trim                  | '''1234e56'''
+          to_nice_yaml('08')?trim                       | '''08'''
+          to_nice_yaml('-.5')?trim                      | '''-.5'''
+          to_nice_yaml('=')?trim                        | '''='''
+          to_nice_yaml('1.2.3')?trim                    | 1.2.3
+          to_nice_yaml(2.5)?trim                        | 2.5
+          to_nice_yaml({'80': 12345678901234567890})?trim | '''80'': 12345678901234567890'
           """)
   void evaluatesTo(String expression, String result) {
     assertThat(evaluate(expression)).hasToString(result);

@@ -1,10 +1,10 @@
 package dev.plumb.language.template.function;
 
+import dev.plumb.language.function.YamlDump;
 import dev.plumb.language.function.python.BraceFormat;
 import dev.plumb.language.function.python.CallArgs;
 import dev.plumb.language.function.python.PyValues;
 import dev.plumb.value.Value;
-import dev.plumb.yaml.PythonYaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +41,8 @@ public final class FormatFunctions {
               "\"a: 'yes'\\nb:\\n    c:\\n    - 1\\n\"",
               (args, _) ->
                   Value.text(
-                      PythonYaml.write(
-                          args.getFirst(),
+                      YamlDump.nice(
+                          data(args.getFirst(), true),
                           Arguments.width(Arguments.whole(args, 1, 4)),
                           Arguments.whole(args, 2, 80)))),
           new ExpressionFunction(
