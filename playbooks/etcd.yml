@@ -16,6 +16,3 @@
       when: bool(etcd_tls) && ((groups.docker)![])?filter(host -> !groups.etcd?seq_contains(host))?has_content
     - import_role: {name: calico, tasks_from: defaults}
     - import_role: {name: cluster, tasks_from: login_commands}
-      when: bool(cluster_login_commands)
-    - import_role: {name: cluster, tasks_from: login_commands_absent}
-      when: "!bool(cluster_login_commands)"

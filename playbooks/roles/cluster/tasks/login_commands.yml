@@ -1,16 +1,21 @@
-- name: create the directory of root's commands
-  file: {path: "${cluster_login_directory}", state: directory, mode: '0755'}
+- when: bool(cluster_login_commands)
+  block:
+    - name: create the directory of root's commands
+      file: {path: "${cluster_login_directory}", state: directory, mode: '0755'}
 
-- name: give root's commands the address of etcd
-  template: {src: "login/${item}.ftl", dest: "${cluster_login_directory}/${item}", mode: '0755'}
-  loop: >-
-    ${etcd_member_hosts?seq_contains(inventory_hostname)?then(["etcdctl"], [])
-    + (network_provider == "calico" && group_names?seq_contains("docker"))?then(["calicoctl"], [])}
+    - name: give root's commands the address of etcd
+      template: {src: "login/${item}.ftl", dest: "${cluster_login_directory}/${item}", mode: '0755'}
+      loop: >-
+        ${etcd_member_hosts?seq_contains(inventory_hostname)?then(["etcdctl"], [])
+        + (network_provider == "calico" && group_names?seq_contains("docker"))?then(["calicoctl"], [])}
 
-- name: put these commands on root's path
-  copy:
-    dest: ${cluster_login_profile}
-    content: |
-      # Written by plumb. Only root can read the keys for etcd.
-      [ "$(id -u)" != 0 ] || PATH=${cluster_login_directory}:$PATH
-    mode: '0644'
+    - name: put these commands on root's path
+      copy:
+        dest: ${cluster_login_profile}
+        content: |
+          # Written by plumb. Only root can read the keys for etcd.
+          [ "$(id -u)" != 0 ] || PATH=${cluster_login_directory}:$PATH
+        mode: '0644'
+
+- import_tasks: login_commands_absent.yml
+  when: "!bool(cluster_login_commands)"

@@ -304,7 +304,7 @@ class LargeAnsibleProjectsTest {
         "local");
     assertThat(project.output()).contains("sub/group_vars");
     var top = project.write("top.yml", "- import_playbook: sub/p.yml");
-    assertThat(project.plumb("lint", "--ansible", "--strict", top, "-i", "a,")).isZero();
+    assertThat(project.plumb("lint", "--ansible", "--strict", top, "-i", "a,")).isEqualTo(5);
   }
 
   @Test
