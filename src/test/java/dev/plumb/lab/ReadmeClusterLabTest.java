@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReadmeClusterLabTest {
 
-  private static final int ROUND_TRIPS = 30;
+  private static final int ROUND_TRIPS = 36;
 
   @BeforeAll
   static void bringUp() {
@@ -91,7 +91,12 @@ class ReadmeClusterLabTest {
   @Test
   @Order(Integer.MAX_VALUE - 1)
   void appliesTheFiltersToAPortThatDockerPublishes() {
-    LabHosts.output("node2", "docker run -d --name published -p 8080:22 -p 80:22 -p 2375:22 ssh");
+    LabHosts.output(
+        "node2",
+        """
+        docker network create -o com.docker.network.bridge.name=app0 app &&
+          docker run -d --name published --network app -p 8080:22 -p 80:22 -p 2375:22 ssh &&
+          timeout 120 sh -c 'until docker logs published 2>&1 | grep -q listening; do sleep 0.2; done'""");
     try {
       assertThat(openPorts("node2")).containsExactly("tcp/22", "tcp/80", "tcp/8080", "tcp/8888");
       filter("{firewall_http_only: true}");
@@ -104,7 +109,7 @@ class ReadmeClusterLabTest {
       assertThat(greeting("node1", "node2", 8080)).startsWith("SSH");
     } finally {
       filter("{}");
-      LabHosts.output("node2", "docker rm --force published");
+      LabHosts.output("node2", "docker rm --force published && docker network rm app");
     }
   }
 
