@@ -752,6 +752,26 @@
             <version>3.1.0</version>
             <executions>
               <execution>
+                <id>release-requirements</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <!-- With -q, Maven shows a failure's message, but not a program's output. -->
+                    <exec executable="${project.basedir}/src/build/release/requirements" resultproperty="release.status" outputproperty="release.lacks">
+                      <arg value="${release.architecture}"/>
+                    </exec>
+                    <fail message="${release.lacks}">
+                      <condition>
+                        <isfailure code="${release.status}"/>
+                      </condition>
+                    </fail>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
                 <id>release-with-runtime</id>
                 <phase>package</phase>
                 <goals>
