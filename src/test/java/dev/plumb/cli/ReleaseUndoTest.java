@@ -86,6 +86,17 @@ class ReleaseUndoTest extends TeamFixture {
   }
 
   @Test
+  void doesNotClaimToReturnEditsThatWereDiscarded() {
+    sh("echo mine >~app/same");
+    declare("{git: {repo: ~repo, dest: ~app, version: bad, force: true}}");
+    plumb(0, "apply site.yml");
+
+    assertThat(plumb(6, "undo last")).contains("add --partial");
+
+    assertThat(file("app/code")).hasContent("bad");
+  }
+
+  @Test
   void restoresADirectoryThatANewCloneHasReplaced() {
     declareWith(
         "- {name: build, shell: echo built >>~log}",

@@ -3,6 +3,8 @@ package dev.plumb.lab;
 import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,29 @@ class FirewallUndoLabTest {
 
     String out =
         LabHosts.apply(folder, HOST, "- " + task + "\n- fail: {}", "--safe").endedWith(3).out();
+
+    assertThat(out).contains("the firewall on node0 failed, and works again.");
+    assertThat(output(HOST, "ufw status verbose")).isEqualTo(before);
+  }
+
+  @Test
+  @Tag("gate")
+  void comesBackAfterAFailureOfAnotherHost() throws IOException {
+    String before = output(HOST, ENABLE);
+    Path playbook =
+        Files.writeString(
+            folder.resolve("play.yml"),
+            """
+            - hosts: node0,localhost
+              gather_facts: false
+              any_errors_fatal: true
+              tasks:
+                - {ufw: {state: disabled}, when: inventory_hostname == "node0"}
+                - {command: "false", when: inventory_hostname == "localhost"}
+                - {ufw: {state: enabled}, when: inventory_hostname == "node0"}
+            """);
+
+    String out = LabHosts.plumb("apply", playbook.toString(), "--safe").endedWith(3).out();
 
     assertThat(out).contains("the firewall on node0 failed, and works again.");
     assertThat(output(HOST, "ufw status verbose")).isEqualTo(before);

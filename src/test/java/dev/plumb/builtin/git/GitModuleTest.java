@@ -3,6 +3,7 @@ package dev.plumb.builtin.git;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import dev.plumb.module.Interrupted;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
@@ -195,6 +196,36 @@ class GitModuleTest {
     assertThat(refused.err()).contains("added", "force: true");
     apply(", force: true");
     assertThat(mine).hasContent("theirs");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"main", "signed"})
+  void checksOutOnlyWhatAListedKeyHasSigned(String version)
+      throws IOException, InterruptedException {
+    Needs.programs("gpg");
+    Path signing = folder.resolve("git");
+    Files.writeString(signing, "#!/bin/sh\nGNUPGHOME=%s/keys exec git \"$@\"\n".formatted(folder));
+    String script =
+        """
+        chmod +x ../git; mkdir -m 700 ../keys; export GNUPGHOME=$PWD/../keys
+        trap 'gpgconf --kill all' EXIT
+        gpg -q --batch --passphrase '' --quick-generate-key 'x <x@example.com>' ed25519 sign
+        git commit -qS --allow-empty -m signed; git tag -s -m signed signed
+        gpg -k --with-colons | grep ^fpr | cut -d: -f10
+        """;
+    String signer = repo("-c", "alias.sign=!set -e; " + script, "sign").lines().toList().getLast();
+    String task = ", executable: '%s', verify_commit: true, version: %%s".formatted(signing);
+    String stranger = task.formatted(version) + ", gpg_allowlist: [%s]".formatted("AB".repeat(20));
+    LocalModuleRunner runner = LocalModuleRunner.in(folder);
+
+    for (String refused : List.of(stranger, task.formatted("next"))) {
+      Exec.Exited result = (Exec.Exited) runner.run(runner.check(git, yaml(refused))).getLast();
+      assertThat(result.err()).contains("has no valid signature of an accepted key");
+      assertThat(file()).doesNotExist();
+    }
+
+    apply(task.formatted(version) + ", gpg_allowlist: ['%s']".formatted(signer));
+    assertThat(file()).hasContent("three");
   }
 
   @Test
