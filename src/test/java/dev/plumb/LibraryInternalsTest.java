@@ -51,7 +51,8 @@ class LibraryInternalsTest {
     try (Stream<Path> files = Files.walk(SOURCES)) {
       for (Path file : files.filter(it -> it.toString().matches(".*/\\w+\\.java")).toList()) {
         String name = SOURCES.relativize(file).toString().replace(".java", "");
-        if (!name.startsWith("dev/plumb/") || Files.readString(file).contains("getDeclaredField(")) {
+        if (!name.startsWith("dev/plumb/")
+            || Files.readString(file).contains("getDeclaredField(")) {
           found.add(name);
         }
       }

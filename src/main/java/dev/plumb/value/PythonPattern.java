@@ -191,6 +191,10 @@ public final class PythonPattern {
   }
 
   private void escape() {
+    if (text.regionMatches(true, at, "\\p{", 0, 3)) {
+      throw new PatternSyntaxException(
+          "Python has no named classes; write a range such as [A-Z]", text, at);
+    }
     java.append(
         text.startsWith("\\Z", at) ? "\\z" : text.substring(at, Math.min(at + 2, text.length())));
     at += 2;

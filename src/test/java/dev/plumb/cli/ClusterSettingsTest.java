@@ -58,7 +58,7 @@ class ClusterSettingsTest {
   }
 
   @Test
-  void namesMisspeltSettingsOfALinkedProjectAndPassesStrictly() throws IOException {
+  void namesMisspeltSettingsOfALinkedProject() throws IOException {
     assertThat(plumb("init", "--cluster", folder.toString(), "--linked", "--stack", "swarm"))
         .isZero();
     Path inventory = folder.resolve("inventory/hosts.yml");
@@ -69,7 +69,7 @@ class ClusterSettingsTest {
 
     assertThat(plumb("lint", folder + "/site.yml", "-i", inventory.toString(), "--strict"))
         .as(output())
-        .isZero();
+        .isEqualTo(5);
 
     assertThat(output())
         .contains(

@@ -170,6 +170,7 @@ class KeepRuleTest extends TeamFixture {
         return " --forget ~b";
       }
       case ONLY_BY_NAME,
+          LOST_RUN,
           HOME_OF_REMOVED,
           UNIT_FILE_STAYS,
           OTHER_CONNECTION,

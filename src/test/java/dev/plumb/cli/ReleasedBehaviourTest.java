@@ -227,7 +227,7 @@ class ReleasedBehaviourTest {
     String task = "- replace: {path: /nonexistent/a, regexp: '\\p{Upper}', replace: x}";
 
     assertThat(project.run("apply", task)).as(project::output).isEqualTo(5);
-    assertThat(project.output()).contains("regular expression", "Nothing was sent");
+    assertThat(project.output()).contains("a range such as [A-Z]", "Nothing was sent");
   }
 
   @Test

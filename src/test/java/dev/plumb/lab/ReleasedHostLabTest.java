@@ -34,7 +34,10 @@ class ReleasedHostLabTest {
     for (String name : List.of("plumb.yml", "site.yml", "rest.yml")) {
       Files.copy(SAMPLE.resolve("host").resolve(name), folder.resolve(name));
     }
-    Files.copy(LabHosts.inventory(), folder.resolve("hosts.yml"));
+    Path hosts = Files.copy(LabHosts.inventory(), folder.resolve("hosts.yml"));
+    // A run within this JVM cannot change its working directory.
+    Path settings = folder.resolve("plumb.yml");
+    Files.writeString(settings, Files.readString(settings).replace("hosts.yml", hosts.toString()));
     output(
         HOST,
         """

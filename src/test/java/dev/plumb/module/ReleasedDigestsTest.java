@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,8 @@ class ReleasedDigestsTest {
         .allSatisfy(
             sample -> {
               String[] words = sample.split(" ", 4);
-              HarnessArgs<?> reader = new HarnessArgs<>(modules.get(words[0]));
+              HarnessArgs<?> reader =
+                  new HarnessArgs<>(Objects.requireNonNull(modules.get(words[0])));
               if (words[1].equals("ansible")) {
                 reader.inAnsibleContent();
               }

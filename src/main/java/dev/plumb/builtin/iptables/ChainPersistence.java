@@ -131,7 +131,7 @@ record ChainPersistence(TextFile rules, TextFile unit, Enabled enabled) {
   }
 
   private static boolean differ(TextFile found, TextFile wanted) {
-    return found instanceof TextFile.Present one && wanted instanceof TextFile.Present other
+    return (found instanceof TextFile.Present one && wanted instanceof TextFile.Present other)
         ? !UnitText.meanTheSame(one.text(), other.text())
         : !found.equals(wanted);
   }
