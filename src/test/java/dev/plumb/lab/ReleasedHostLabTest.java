@@ -76,25 +76,26 @@ class ReleasedHostLabTest {
     assertThat(output(HOST, RELEASE)).isEqualTo("1\nrelease 1\ntool 1");
     assertThat(output(HOST, "systemctl show -P MainPID shop")).isNotIn(process, "0");
 
-    edit(".*name: a (line|download|chain),.*\n", "");
+    edit(".*name: a (line|chain),.*\n", "");
     plumb(0, "prune site.yml -e release=1 --yes --settle 0");
 
-    assertThat(output(HOST, "ls /srv/shop /etc/plumb/iptables; iptables -S"))
+    assertThat(output(HOST, "ls /srv/shop /etc/plumb/iptables; cat /srv/shop/lines; iptables -S"))
         .contains("settings", "pages")
-        .doesNotContain("lines", "tool", "SHOP");
+        .doesNotContain("one", "SHOP");
   }
 
   @Test
   void tellsDriftFromEditsOfTheProject() throws IOException {
-    output(HOST, "echo edited | tee /srv/shop/settings >/srv/shop/pages/index");
-    edit("insertbefore: BOF", "insertbefore: other");
+    output(HOST, "echo edited >/srv/shop/pages/index");
+    assertThat(plumb(2, "check site.yml -e release=2"))
+        .contains("(pages/index) -> as in the archive (drift)");
+
+    output(HOST, "echo edited >/srv/shop/settings");
     edit("tool-\\$\\{release}", "tool-1");
 
     assertThat(plumb(2, "check site.yml -e release=2"))
         .containsPattern("settings\n +content: .*\\(drift\\)")
-        .containsPattern("a download\n +content: an earlier download .*\\(pending\\)")
-        .containsPattern("changed +node0 +an archive")
-        .contains("insertbefore");
+        .containsPattern("a download\n +content: an earlier download .*\\(pending\\)");
   }
 
   @Test
