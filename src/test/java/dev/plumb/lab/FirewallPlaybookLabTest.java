@@ -84,7 +84,8 @@ class FirewallPlaybookLabTest {
             "node0",
             "- iptables_chain: {chain: INPUT, policy: ACCEPT, rules: [{source: 192.0.2.7, jump: REJECT}]}")
         .endedWith(0);
-    firewall("check", REFUSED).endedWith(0);
+    assertThat(firewall("check", REFUSED).endedWith(2).out())
+        .contains("chain plumb-published: absent", "changed=1");
 
     output("node0", "iptables -A INPUT -p tcp --dport 22 -j ACCEPT; iptables -P INPUT DROP");
     converge(REFUSED);
