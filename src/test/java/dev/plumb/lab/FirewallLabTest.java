@@ -103,7 +103,7 @@ class FirewallLabTest {
                 "json=" + report)
             .endedWith(0);
     assertThat(again.count("changed")).isZero();
-    assertThat(roundTrips(report, "node0")).isEqualTo(1);
+    assertThat(roundTrips(report, "node0")).as("a look at the host, and its chains").isEqualTo(2);
 
     firewall("{}");
     assertThat(pings("node1")).isTrue();
