@@ -79,9 +79,9 @@ class MesosLabTest {
   }
 
   private static void pageIsShown() {
-    String page = "http://" + address("node0") + ":8888/";
+    String page = "https://" + address("node0") + ":8888/";
     for (int attempt = 0; attempt < 120; attempt++) {
-      if (on("node2", "curl -sLf " + page).out().contains("served by Mesos")) {
+      if (on("node2", "curl -skLf " + page).out().contains("served by Mesos")) {
         return;
       }
       pause(500);
