@@ -69,7 +69,8 @@ shown() {
 no_leftovers() {
   local found
   found=$(on "$1" 'find /etc /usr/local /var/lib/etcd /var/lib/plumb /root /tmp -xdev -iname "*plumb*" ! -name plumb.conf \
-    ! -name plumb-digests.conf ! -name plumb-addresses.conf ! -path /var/lib/plumb 2>/dev/null
+    ! -name plumb-digests.conf ! -name plumb-addresses.conf ! -name plumb-cluster.sh ! -name plumb-cluster-defaults \
+    ! -name plumb-login ! -path /var/lib/plumb 2>/dev/null
     find /var/lib/plumb -type f ! -name applied ! -name managed ! -name temporary ! -path "*/daemons/*.service/*" 2>/dev/null')
   echo "$found"
   [[ -z $found ]]

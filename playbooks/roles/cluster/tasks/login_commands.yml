@@ -6,8 +6,11 @@
     - name: give root's commands the address of etcd
       template: {src: "login/${item}.ftl", dest: "${cluster_login_directory}/${item}", mode: '0755'}
       loop: >-
-        ${etcd_member_hosts?seq_contains(inventory_hostname)?then(["etcdctl"], [])
+        ${(((cluster_own_members?first)!"") == inventory_hostname)?then(["etcdctl"], [])
         + (network_provider == "calico" && group_names?seq_contains("docker"))?then(["calicoctl"], [])}
+      vars:
+        # Several members can share a machine, which has one such command.
+        cluster_own_members: ${etcd_member_hosts?filter(host -> cluster_addresses[host] == cluster_addresses[inventory_hostname])}
 
     - name: put these commands on root's path
       copy:
