@@ -130,6 +130,10 @@ same() {
   [[ $1 == "$2" ]]
 }
 
+fails() {
+  ! "$@"
+}
+
 each_host() {
   local host
   for host in "${hosts[@]}"; do
@@ -148,11 +152,6 @@ reset_lab() {
 # New hosts that have apt's lists and these packages.
 reset_lab_with() { # [--host HOST]... PACKAGE...
   "$here/../lab/layer" packages "$@" >"$dir/out" 2>&1 || { cat "$dir/out" && exit 1; }
-}
-
-# Prints the third of three or more like inputs that PLUMB_TURN selects, or else all.
-in_turn() { # INPUT...
-  printf '%s\n' "$@" | awk -v turn="${PLUMB_TURN-}" -v count=$# 'turn == "" || count < 3 || (NR - 1) % 3 == turn'
 }
 
 # The value of a variable in the lab's inventory.

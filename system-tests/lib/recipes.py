@@ -70,7 +70,7 @@ class Service:
         self.work, self.repository, self.lab, self.vault_password = work, repository, lab, vault_password
         self.clone, self.api, self.archive, self.log = work / "clone", work / "api", work / "plumb.tar.gz", ""
         (work / "home").mkdir(exist_ok=True)
-        write(work / "archive/plumb", f'#!/bin/sh\nexec "{PLUMB}" "$@" --report json="{work}/report.json"\n')
+        write(work / "archive/plumb", f'#!/bin/sh\nexec "{PLUMB}" "$@"\n')
         (work / "archive/plumb").chmod(0o755)
         output("tar", "czf", self.archive, "archive", cwd=work)
         self.source = {"PLUMB_REPOSITORY": "", "PLUMB_REVISION": "", "PLUMB_ARCHIVE": str(self.archive),
@@ -78,7 +78,6 @@ class Service:
 
     def check_out(self, branch: str, depth: int) -> None:
         shutil.rmtree(self.clone, ignore_errors=True)
-        (self.work / "report.json").unlink(missing_ok=True)
         self.log = ""
         output("git", "clone", "-q", "--branch", branch, *([f"--depth={depth}"] if depth else []), f"file://{self.repository.directory}", self.clone)
         output("git", "checkout", "-q", "--detach", cwd=self.clone)
@@ -92,11 +91,6 @@ class Service:
             cwd=self.clone, check=False, text=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         self.log += ended.stdout
         return ended.returncode
-
-    def report(self) -> dict[str, Any]:
-        """Returns the report of the job's last command of plumb."""
-        assert (self.work / "report.json").exists(), self.log
-        return dict(json.loads((self.work / "report.json").read_text()))
 
     def job(self, name: str, request: str = "", command: str = "") -> int:
         """Runs a job for main, or for the branch of a pull request. Returns 0 if it passes."""

@@ -1,18 +1,7 @@
 """Types for the options that select seeds. New seeds are printed, so that a failure can be repeated."""
 
-import os
 import random
 import re
-from collections.abc import Iterable
-from typing import TypeVar
-
-Input = TypeVar("Input")
-
-
-def in_turn(inputs: Iterable[Input]) -> list[Input]:
-    """Returns the third of three or more like inputs that PLUMB_TURN selects, or else all."""
-    listed, turn = list(inputs), os.environ.get("PLUMB_TURN")
-    return listed[int(turn)::3] if turn and len(listed) >= 3 else listed
 
 
 def seed(text: str) -> int:
@@ -28,17 +17,11 @@ def seeds(text: str) -> list[int]:
     return [number for each in ranges for number in each]
 
 
-def seeds_in_turn(text: str) -> list[int]:
-    """A consecutive third, because generators select their variants by a seed's remainder."""
-    listed = seeds(text)
-    return [each for third in in_turn(range(3)) for each in listed[len(listed) * third // 3:len(listed) * (third + 1) // 3]] or listed
-
-
 def drawn(text: str) -> str:
-    """Replaces each "new:N" with a range, which PLUMB_SEED can fix."""
+    """Replaces each "new:N" with a range."""
     def draw(found: re.Match[str]) -> str:
-        first, count = random.Random(os.environ.get("PLUMB_SEED")).randrange(10_000, 1_000_000), int(found[1])
-        chosen = str(first) if count == 1 else f"{first}-{first + count - 1}"
+        first = random.randrange(10_000, 1_000_000)
+        chosen = f"{first}-{first + int(found[1]) - 1}"
         print(f"# seeds for {found[0]}: {chosen}", flush=True)
         return chosen
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Starts the parts of the cluster's scripts from kept layers, and runs plumb for them; after accept.sh.
+# Starts the parts of the cluster's scripts from kept layers, and runs plumb for them.
 #
 # A script names its `layer`, and lists in `on_own_hosts` the parts that do not start from it. A layer NAME has two functions:
 # make_NAME installs it, and NAME_is_ready succeeds when it works after a boot. The files of $dir belong to the layer.
@@ -7,6 +7,8 @@
 # STACK=swarm selects that stack, LOG=FILE collects plumb's output, and PLUMB_PROGRAMS=FILE has variables that select the real programs.
 # shellcheck disable=SC2154,SC2034 # accept.sh and the script share the variables
 
+# shellcheck source=../lib/accept.sh
+source "$here/lib/accept.sh"
 readonly stack=${STACK:-mesos}
 readonly variant=$stack${PLUMB_PROGRAMS:+-real}
 # Further options for each run.
@@ -142,10 +144,6 @@ eventually() {
     ((SECONDS < deadline)) || return 1
     sleep 3
   done
-}
-
-fails() {
-  ! "$@"
 }
 
 is_off() {

@@ -9,22 +9,23 @@ from dataclasses import replace
 from pathlib import Path
 
 from processes import Process, layers_of, take_down
-from suites import BadInput, Job, Suites
+from schedule import JOBS_AT_ONCE, minutes_of
+from suites import GROUPS, BadInput, Job, Suites
 from tools import Tools
 from whole_run import VARIATIONS, WholeRun, lab_name
 
 USAGE = """\
-usage: system-tests/run                            lists the suites and their jobs
-       system-tests/run all [OPTION...] [NAME...]  runs the jobs that have not passed yet, or only those of these names
-       system-tests/run NAME                       runs a suite, a job, or the jobs of a script, with every input
-       system-tests/run SCRIPT ARGUMENT...         runs a script; most take the names of their parts
+usage: system-tests/run                              lists the suites and their jobs
+       system-tests/run GROUP [OPTION...] [NAME...]  runs the group's jobs that have not passed yet, or only those of these names
+       system-tests/run NAME                         runs a suite, a job, or the jobs of a script, one after another
+       system-tests/run SCRIPT ARGUMENT...           runs a script; most take the names of their parts
 
-options of all:
-  --every-input  run all seeds and moments, not a third
+The groups are all and before-release. Their options:
   --keep-passed  do not repeat the jobs that passed before an edit
   --labs N       run so many jobs at once (default: 3)
+  --record       write the time of each job that has passed to suites.toml
 
-Missing tools are installed, and plumb is built. Except with all, the variable PLUMB_LAB names a lab that stays up.
+Missing tools are installed, and plumb is built. Except with a group, the variable PLUMB_LAB names a lab that stays up.
 Exit status: 0 everything ran and passed, 1 it did not, 5 bad input or a failed build, 130 interrupted.
 """
 FAILED, BAD_INPUT, INTERRUPTED = 1, 5, 130
@@ -50,11 +51,12 @@ def _dispatch(top: Path, suites: Suites, arguments: list[str]) -> bool:
             for suite, about in suites.about.items():
                 print(f"{suite}: {about}")
                 for job in suites.named(suite):
-                    print(f"  {job.name:28}{shlex.join([*map('='.join, job.settings.items()), job.script_name, *job.arguments])}")
-        case ["-h" | "--help", *_] | ["all", "-h" | "--help"]:
+                    print(f"  {job.name:26}{job.group:15}{job.minutes:3} min  {shlex.join([*map('='.join, job.settings.items()), job.script_name, *job.arguments])}")
+            print("", *(f"{group} takes {minutes_of(suites.of_group(group))} minutes on two cores." for group in GROUPS), sep="\n")
+        case ["-h" | "--help", *_] | ["all" | "before-release", "-h" | "--help"]:
             print(USAGE, end="")
-        case ["all", *words]:
-            return WholeRun(top, suites, _options(words)).run()
+        case [group, *words] if group in GROUPS:
+            return WholeRun(top, suites, group, _options(words)).run()
         case [name]:
             return _in_foreground(top, suites.named(name))
         case [name, *words]:
@@ -63,11 +65,11 @@ def _dispatch(top: Path, suites: Suites, arguments: list[str]) -> bool:
 
 
 def _options(words: list[str]) -> argparse.Namespace:
-    parser = argparse.ArgumentParser("system-tests/run all", add_help=False)
+    parser = argparse.ArgumentParser("system-tests/run GROUP", add_help=False)
     parser.add_argument("names", nargs="*")
-    parser.add_argument("--every-input", action="store_true")
+    parser.add_argument("--record", action="store_true")
     parser.add_argument("--keep-passed", action="store_true")
-    parser.add_argument("--labs", type=int, choices=range(1, 17), default=3, metavar="N")
+    parser.add_argument("--labs", type=int, choices=range(1, 17), default=JOBS_AT_ONCE, metavar="N")
     try:
         return parser.parse_intermixed_args(words)
     except SystemExit as error:

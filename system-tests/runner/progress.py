@@ -1,9 +1,9 @@
-"""The results of a run of all jobs, which outlast an interruption."""
+"""The results of a run of a group, which outlast an interruption."""
 
 import fcntl
 import json
 import subprocess
-import time
+from collections.abc import Container
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
@@ -20,7 +20,6 @@ class Result:
     passed: bool
     seconds: int
     tree: str
-    every_input: bool
 
 
 class Progress:
@@ -31,32 +30,28 @@ class Progress:
         try:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError as error:
-            raise BadInput("Another run of all is using this checkout. Wait for it, or use another clone.") from error
+            raise BadInput("Another run of a group is using this checkout. Wait for it, or use another clone.") from error
         (directory / "index.lock").unlink(missing_ok=True)
         try:
-            saved = json.loads(self.file.read_text())
-        except (FileNotFoundError, ValueError):
-            # Machines without a past, as in CI, take turns by the day.
-            saved = {"number": int(time.time()) // 86400, "results": {}}
-        self.number: int = saved["number"]
-        self.results = {name: Result(**result) for name, result in saved["results"].items()}
+            self.results = {name: Result(**result) for name, result in json.loads(self.file.read_text()).items()}
+        except (FileNotFoundError, ValueError, TypeError):
+            self.results = {}
 
     def tree(self) -> str:
         ended = subprocess.run(["sh", "-c", TREE, self.directory / "index"], cwd=self.top, capture_output=True, text=True, check=False)
         if ended.returncode:
-            raise BadInput(f"all needs a git clone: {ended.stderr.strip()}")
+            raise BadInput(f"A run of a group needs a git clone: {ended.stderr.strip()}")
         return ended.stdout.strip()
 
     def record(self, name: str, result: Result) -> None:
         self.results[name] = result
         self._save()
 
-    def begin_next_run(self) -> None:
-        """The number selects seeds and inputs. It stays until a run has passed, so that a repetition cannot evade a failure."""
-        self.number, self.results = self.number + 1, {}
+    def forget(self, names: Container[str]) -> None:
+        self.results = {name: result for name, result in self.results.items() if name not in names}
         self._save()
 
     def _save(self) -> None:
         new = self.file.with_suffix(".new")
-        new.write_text(json.dumps({"number": self.number, "results": {name: asdict(result) for name, result in self.results.items()}}, indent=1))
+        new.write_text(json.dumps({name: asdict(result) for name, result in self.results.items()}, indent=1))
         new.replace(self.file)

@@ -1,14 +1,16 @@
 """Reads suites.toml, whose head describes the keys."""
 
+import re
 import shlex
 from dataclasses import dataclass
-from itertools import takewhile
+from itertools import dropwhile
 from pathlib import Path
 
 import tomllib
 
 FILE = "system-tests/suites.toml"
-TYPES = {"about": str, "needs": list, "lab": str, "jobs": dict}
+GROUPS = ("all", "before-release")
+TYPES = {"about": str, "needs": list, "lab": str} | dict.fromkeys(GROUPS, dict)
 
 
 class BadInput(Exception):
@@ -19,6 +21,8 @@ class BadInput(Exception):
 class Job:
     suite: str
     name: str
+    group: str
+    minutes: int
     needs: list[str]
     lab: str
     settings: dict[str, str]
@@ -32,25 +36,32 @@ class Job:
 
 class Suites:
     def __init__(self, top: Path) -> None:
+        self.file = top / FILE
         try:
-            entries = tomllib.loads((top / FILE).read_text())
+            entries = tomllib.loads(self.file.read_text())
         except tomllib.TOMLDecodeError as error:
             raise BadInput(f"{FILE}: {error}") from error
-        self.left_out: dict[str, str] = entries.pop("left-out", {})
         self.about: dict[str, str] = {}
         self.jobs: list[Job] = []
         for suite, entry in entries.items():
-            wrong = [key for key, value in entry.items() if type(value) is not TYPES.get(key)] + [key for key in ("about", "jobs") if not entry.get(key)]
-            if wrong:
+            if wrong := [key for key in {"about": None} | entry if type(entry.get(key)) is not TYPES.get(key)]:
                 raise BadInput(f"{FILE}: The key {wrong[0]} of [{suite}] is unknown, missing or of the wrong type. The head of the file describes the keys.")
             self.about[suite] = entry["about"]
-            for name, line in entry["jobs"].items():
-                words = shlex.split(line)
-                settings = dict(word.partition("=")[::2] for word in takewhile(lambda word: "=" in word, words))
-                if len(words) == len(settings):
-                    raise BadInput(f"{FILE}: The job {suite}.{name} names no script.")
-                script, *arguments = words[len(settings):]
-                self.jobs.append(Job(suite, f"{suite}.{name}", entry.get("needs", []), entry.get("lab", ""), settings, (top / FILE).parent / script, arguments))
+            for group, name, value in ((group, *job) for group in GROUPS for job in entry.get(group, {}).items()):
+                match value:
+                    case [int(minutes), str(line)] if minutes > 0 and (command := list(dropwhile(lambda word: "=" in word, shlex.split(line)))):
+                        settings = dict(word.partition("=")[::2] for word in shlex.split(line)[:-len(command)])
+                        self.jobs.append(Job(suite, f"{suite}.{name}", group, minutes, entry.get("needs", []), entry.get("lab", ""), settings, self.file.parent / command[0], command[1:]))
+                    case _:
+                        raise BadInput(f'{FILE}: The job {suite}.{name} must be [MINUTES, "SCRIPT ARGUMENT..."], with at least one minute.')
+
+    def of_group(self, group: str) -> list[Job]:
+        return [job for job in self.jobs if job.group == group]
+
+    def record(self, job: Job, minutes: int) -> None:
+        """Edits the text, which has comments."""
+        start = rf"(?ms)(^\[{job.suite}]$.*?^{job.group}\.{job.name.partition('.')[2]} = \[)\d+"
+        self.file.write_text(re.sub(start, rf"\g<1>{minutes}", self.file.read_text(), count=1))
 
     def named(self, name: str) -> list[Job]:
         """Returns the jobs of a suite, or one job, or else the jobs of a script."""

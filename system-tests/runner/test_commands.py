@@ -30,7 +30,7 @@ class CommandsTest(unittest.TestCase):
     def add(self, name: str, body: str = "", **keys: object) -> None:
         self.script(f"system-tests/{name}", f'echo {name} $STACK "$@" >>$LOG\n{body}')
         with (self.top / "system-tests/suites.toml").open("a") as file:
-            file.write(f"[{name}]\n" + "".join(f"{key} = {json.dumps(value)}\n" for key, value in ({"about": name, "jobs.one": name} | keys).items()))
+            file.write(f"[{name}]\n" + "".join(f"{key} = {json.dumps(value)}\n" for key, value in ({"about": name, "all.one": [1, name]} | keys).items()))
 
     def call(self, line: str, status: int = 0) -> list[str]:
         self.log.write_text("")
@@ -65,17 +65,20 @@ class CommandsTest(unittest.TestCase):
         self.add("b")
         self.assertCountEqual(self.call("all", 1), "ab")
         self.assertEqual(self.call("all", 1), ["a"])
-        self.assertCountEqual(self.call("all --every-input", 1), "ab")
         self.script("new", "")
         self.assertCountEqual(self.call("all", 1), "ab")
         self.script("system-tests/a", "")
         self.assertEqual(self.call("all --keep-passed"), [])
         self.assertIn("2 of 2 jobs have passed, 1 of them before the last edit.", self.output)
 
-    def test_repeats_a_failure_with_every_input(self) -> None:
-        self.add("a", '[ -n "$PLUMB_TURN" ]')
-        self.call("all --every-input", 1)
-        self.call("all", 1)
+    def test_starts_the_longest_chain_first_and_adds_up_each_group(self) -> None:
+        self.add("a", "", **{"all.one": [5, "a"], "before-release.two": [7, "a late"]})
+        self.add("b", "", lab="shared", **{"all.one": [2, "b first"], "all.two": [4, "b second"]})
+        self.assertEqual(self.call("all --labs 1") + self.call("before-release"), ["b first", "a", "b second", "a late"])
+        for name in "cd":
+            self.add(name, "", **{"all.one": [3, name]})
+        self.call("")
+        self.assertIn("all takes 6 minutes on two cores.\nbefore-release takes 7 minutes", self.output)
 
     def test_stops_the_job_of_a_killed_runner(self) -> None:
         self.add("a", """mkdir ~/once || exit 0; trap 'echo stopped >>$LOG; exit' INT
@@ -88,10 +91,11 @@ class CommandsTest(unittest.TestCase):
         self.call("all", 1)
         self.assertIn("NOT RUN a.one: files have changed since it started", self.output)
 
-    def test_takes_the_next_third_only_after_a_pass(self) -> None:
-        self.add("a", 'echo "$PLUMB_TURN" >>$LOG; ! mkdir ~/once')
-        failed, *passed = (self.call("all", status)[1] for status in (1, 0, 0, 0))
-        self.assertEqual((failed, sorted(passed), self.call("all --every-input")[1]), (passed[0], ["0", "1", "2"], ""))
+    def test_records_the_time_of_the_jobs_that_have_passed(self) -> None:
+        self.add("a", "false", **{"all.one": [8, "a"]})
+        self.add("b", "", **{"all.one": [9, "b"]})
+        self.call("all --record", 1)
+        self.assertRegex((self.top / "system-tests/suites.toml").read_text(), r'(?s)\[8, "a"].*\[1, "b"]')
 
     def test_fails_for_a_job_that_cannot_run(self) -> None:
         self.add("a", needs=["no-such-program"])
@@ -102,13 +106,13 @@ class CommandsTest(unittest.TestCase):
             self.assertIn("NOT RUN a.one: it needs the program no-such-program", self.output)
 
     def test_passes_arguments_and_variables_only_to_a_named_script(self) -> None:
-        self.add("a", "", **{"jobs.two": "STACK=swarm a part"})
+        self.add("a", "", **{"all.two": [1, "STACK=swarm a part"]})
         self.environment["STACK"] = "other"
         self.assertEqual(self.call("a x y") + self.call("a.two") + self.call("all --labs 1"), ["a other x y", "a swarm part", "a", "a swarm part"])
 
     def test_runs_nothing_after_bad_input_or_a_failed_build(self) -> None:
         self.add("a")
-        self.assertEqual([self.call(line, 5) for line in ("b", "all b", "all --labs 0", "all --fast")], [[]] * 4)
+        self.assertEqual([self.call(line, 5) for line in ("b", "all b", "all --labs 0", "all --fast", "before-release a")], [[]] * 5)
         self.script("plumb", "false")
         self.assertEqual(self.call("all", 5), [])
         self.add("b", covers=[])

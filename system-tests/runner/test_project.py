@@ -1,4 +1,4 @@
-"""Each script and each of its parts belongs to a job of suites.toml."""
+"""Each script and each of its parts belongs to a job of suites.toml, and the jobs fit into their time."""
 
 import os
 import re
@@ -6,12 +6,15 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from suites import Suites
+from schedule import minutes_of
+from suites import GROUPS, Suites
 from whole_run import VARIATIONS
 
 TESTS = Path(__file__).resolve().parents[1]
 SUITES = Suites(TESTS.parent)
 CODE = {file: file.read_text(errors="replace") for file in TESTS.rglob("*") if file.is_file() and file.suffix in ("", ".sh", ".py")}
+# For each group, with the build before its first job.
+BUDGET_MINUTES, BUILD_MINUTES = 150, 5
 # They select a place or a tool.
 HARMLESS = re.compile(r"PLUMB_\w+|PEER_\w+|XDG_\w+|HOME|JAVA_HOME|MAVEN_OPTS|TMPDIR|LOG")
 
@@ -26,16 +29,18 @@ class ProjectTest(unittest.TestCase):
         self.assertEqual(programs - scripts, {TESTS / "run"})
 
     def test_runs_each_part(self) -> None:
-        for script in {job.script for job in SUITES.jobs if job.arguments and not job.arguments[0].startswith("-")}:
+        for script in {job.script for job in SUITES.jobs if job.arguments and 'main "$@"' in CODE[job.script]}:
             with self.subTest(script.name):
                 parts = subprocess.run([script, "--list"], capture_output=True, text=True, check=True).stdout.split()
                 jobs = [job for job in SUITES.jobs if job.script == script]
-                left_out = {part for part in parts if f"{jobs[0].script_name} {part}" in SUITES.left_out}
-                self.assertEqual({part for job in jobs for part in job.arguments or parts} | left_out, set(parts))
+                self.assertEqual({part for job in jobs for part in job.arguments or parts}, set(parts))
 
-    def test_runs_each_share_of_the_junit_tests(self) -> None:
-        first, *shares = sorted(" ".join(job.arguments) for job in SUITES.of_script("java"))[::-1]
-        self.assertEqual((first, set(shares)), ("--long", {f"--lab {number + 1}/{len(shares)}" for number in range(len(shares) or 1)}))
+    def test_fits_each_group_into_its_budget(self) -> None:
+        for group in GROUPS:
+            self.assertLessEqual(BUILD_MINUTES + minutes_of(SUITES.of_group(group)), BUDGET_MINUTES, f"Shorten or merge jobs of {group}.")
+
+    def test_gives_each_run_the_same_inputs(self) -> None:
+        self.assertEqual([job.name for job in SUITES.jobs if any(re.search(r"\bnew\b", word) for word in job.arguments)], [])
 
     def test_knows_each_variable_that_shortens_a_shell_script(self) -> None:
         read = {variable for text in CODE.values() for variable in re.findall(r"\$\{([A-Z_]+):?-", text)}

@@ -1,4 +1,4 @@
-"""system-tests/run all: runs the jobs that have not passed yet, side by side."""
+"""Runs the jobs of a group that have not passed yet, side by side."""
 
 import argparse
 import contextlib
@@ -6,7 +6,6 @@ import hashlib
 import os
 import shutil
 import time
-from collections.abc import Sequence
 from pathlib import Path
 
 from processes import (
@@ -18,11 +17,12 @@ from processes import (
     uninterrupted,
 )
 from progress import Progress, Result
-from suites import Job, Suites
+from schedule import next_job
+from suites import BadInput, Job, Suites
 from tools import CACHE, Tools
 
 # With one of these variables, a script runs less, or something else, than its job stands for.
-VARIATIONS = {"ATTEMPTS", "CLONE", "ONLY", "PLUMB", "PLUMB_PROGRAMS", "PLUMB_TURN", "SEED", "STACK", "TASKS", "TRIES", "VERIFY_OPTIONS"}
+VARIATIONS = {"ATTEMPTS", "ONLY", "PLUMB", "PLUMB_PROGRAMS", "SEED", "STACK", "TASKS", "TRIES", "VERIFY_OPTIONS"}
 HANGING_SECONDS = 2 * 3600
 
 
@@ -32,13 +32,13 @@ def lab_name(top: Path, name: str) -> str:
 
 
 class WholeRun:
-    def __init__(self, top: Path, suites: Suites, options: argparse.Namespace) -> None:
-        self.top, self.suites, self.options = top, suites, options
-        self.jobs = list({job.name: job for name in options.names for job in suites.named(name)}.values()) or suites.jobs
+    def __init__(self, top: Path, suites: Suites, group: str, options: argparse.Namespace) -> None:
+        self.top, self.suites, self.options, self.group = top, suites, options, suites.of_group(group)
+        self.jobs = [job for job in self.group if not options.names or any(job in suites.named(name) for name in options.names)]
+        if not self.jobs:
+            raise BadInput(f"The group {group} has no such job. To list them: system-tests/run")
         self.progress = Progress(top, CACHE / lab_name(top, "run"))
-        self.tree = self.progress.tree()
-        # The input that has failed may be in another third.
-        options.every_input |= any(result.every_input and not result.passed for result in self.progress.results.values())
+        self.tree, self.started = self.progress.tree(), time.monotonic()
         self.running: list[Process] = []
         self.not_run: dict[str, str] = {}
 
@@ -46,10 +46,8 @@ class WholeRun:
         for note in self.progress.directory.glob("*.pid"):
             stop_survivor(note)
         waiting = [job for job in self.jobs if not self._has_passed(job)]
-        turn = {} if self.options.every_input else {"PLUMB_TURN": str(self.progress.number % 3)}
-        inputs = {"PLUMB_SEED": str(self.progress.number)} | turn
-        print(f"{len(waiting)} of {len(self.jobs)} jobs are to run, with {' '.join(map('='.join, inputs.items()))}. Logs: {self.progress.directory}", flush=True)
-        tools = Tools(self.top, waiting, {name: value for name, value in os.environ.items() if name not in VARIATIONS} | inputs)
+        print(f"{len(waiting)} of {len(self.jobs)} jobs are to run. Logs: {self.progress.directory}", flush=True)
+        tools = Tools(self.top, waiting, {name: value for name, value in os.environ.items() if name not in VARIATIONS})
         self.not_run = {job.name: f"it needs {missing}" for job in waiting if (missing := tools.missing(job))}
         self._drop_layers_unless(self.tree)
         try:
@@ -57,23 +55,23 @@ class WholeRun:
         finally:
             # A second Ctrl-C cuts only one step short.
             with contextlib.ExitStack() as steps:
-                steps.callback(self._print_summary)
+                steps.callback(self._print_summary, len(self.jobs) - len(waiting))
                 for process in self.running:
                     print(f"{time.strftime('%T')} stopping {process.job.name}", flush=True)
                     steps.callback(self._clean_up, process)
         passed = all(map(self._has_passed, self.jobs))
-        if all(map(self._has_passed, self.suites.jobs)):
-            self.progress.begin_next_run()
+        for job in filter(self._has_passed, self.jobs if self.options.record else []):
+            self.suites.record(job, max(1, round(self.progress.results[job.name].seconds / 60)))
+        if all(map(self._has_passed, self.group)):
+            self.progress.forget({job.name for job in self.group})
             self._drop_layers_unless("")
         return passed
 
     def _work(self, waiting: list[Job], tools: Tools) -> None:
         while waiting or self.running:
-            taken = {process.job.lab for process in self.running} - {""}
-            ready = [job for job in waiting if job.lab not in taken]
-            if ready and len(self.running) < self.options.labs:
-                waiting.remove(ready[0])
-                self._start(ready[0], tools)
+            if len(self.running) < self.options.labs and (job := next_job(waiting, (process.job for process in self.running))):
+                waiting.remove(job)
+                self._start(job, tools)
             elif ended := [process for process in self.running if process.child.poll() is not None or process.seconds > HANGING_SECONDS]:
                 self._end(ended[0], len(waiting) + len(self.running) - 1)
             else:
@@ -92,9 +90,9 @@ class WholeRun:
     def _end(self, process: Process, left: int) -> None:
         status = process.child.poll()
         tree = self.tree if self.progress.tree() == self.tree else "edited"
-        self.progress.record(process.job.name, Result(status == 0, process.seconds, tree, self.options.every_input))
+        self.progress.record(process.job.name, Result(status == 0, process.seconds, tree))
         word = {0: "passed", None: "HANGS"}.get(status, "FAILED")
-        print(f"{time.strftime('%T')} {word:7} {process.job.name} after {process.seconds} s; {left} to go", flush=True)
+        print(f"{time.strftime('%T')} {word:7} {process.job.name} after {process.seconds} s (recorded: {process.job.minutes} min); {left} to go", flush=True)
         self._clean_up(process)
         self.running.remove(process)
 
@@ -121,22 +119,14 @@ class WholeRun:
             return f"NOT RUN {job.name}: {self.not_run.get(job.name, 'the run was interrupted')}"
         if not result.passed:
             return f"FAILED  {job.name}: {self._log(job)}"
-        if result.tree != self.tree and not self.options.keep_passed:
-            return f"NOT RUN {job.name}: files have changed since it started"
-        return f"NOT RUN {job.name}: it had a third of its inputs" if self.options.every_input and not result.every_input else ""
+        return "" if result.tree == self.tree or self.options.keep_passed else f"NOT RUN {job.name}: files have changed since it started"
 
     def _log(self, job: Job) -> Path:
         return self.progress.directory / f"{job.name}.log"
 
-    def _passes(self, jobs: Sequence[Job]) -> list[Result]:
-        return [self.progress.results[job.name] for job in jobs if self._has_passed(job)]
-
-    def _print_summary(self) -> None:
-        print(f"\n{'suite':16}passed    minutes")
-        for suite in dict.fromkeys(job.suite for job in self.jobs):
-            jobs = self.suites.named(suite)
-            print(f"{suite:16}{len(self._passes(jobs)):2} of {len(jobs):<2} {sum(result.seconds for result in self._passes(jobs)) / 60:8.1f}")
-        print("", *(f"left out: {name}: {reason}" for name, reason in self.suites.left_out.items()), *filter(None, map(self._problem, self.jobs)), sep="\n")
-        passes = self._passes(self.suites.jobs)
+    def _print_summary(self, earlier: int) -> None:
+        print("", *filter(None, map(self._problem, self.jobs)), sep="\n")
+        passes = [self.progress.results[job.name] for job in self.group if self._has_passed(job)]
         older = sum(result.tree != self.tree for result in passes)
-        print(f"{len(passes)} of {len(self.suites.jobs)} jobs have passed{f', {older} of them before the last edit' if older else ''}.", flush=True)
+        print(f"{len(passes)} of {len(self.group)} jobs have passed{f', {older} of them before the last edit' if older else ''}.",
+              f"This command took {(time.monotonic() - self.started) / 60:.0f} minutes{f', without {earlier} earlier passes' if earlier else ''}.", flush=True)

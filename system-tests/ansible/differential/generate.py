@@ -15,10 +15,8 @@ MODULES = yaml.safe_load((HERE / "modules.yml").read_text(encoding="utf-8"))
 FIRST = 10
 # Half of the cases have a directory with a plain name.
 NAMES = ["", "", "", "", "", "", " a b", "é", "'q", '"q', "$x", ";#x", "*", "%s", "{a,b}", "=x", "&y", " -z"]
-# Files outside of the cases that always differ, or that the state shows. Backups such as passwd- have the state before the last command.
-IGNORED = r"\./(etc/(passwd|group|g?shadow)- |srv/gen|etc/cron\.d/gen|var/spool/cron|tmp|root( |/\.)|var |var/lib( |/plumb)|var/tmp|run|work)"
 
-Case = namedtuple("Case", "number task prepare results")
+Case = namedtuple("Case", "number task prepare results directory arguments")
 
 
 def cases(module, count, seed):
@@ -43,7 +41,8 @@ def case(module, number, directory, source):
     task = {"name": str(number), "register": f"r{number}", module: arguments if free is None else free, **keywords}
     prepare = f"here {shlex.quote(directory)}\n" + source.choice(MODULES[module].get("prepare", [""])) + "\n"
     results = [re.sub(r"\br\b", f"r{number}", each).replace("NN", str(number)) for each in MODULES[module].get("result", [])]
-    return Case(number, place(task, number, directory), prepare.replace("NN", str(number)), results)
+    return Case(number, place(task, number, directory), prepare.replace("NN", str(number)), results, directory,
+                ({"free": free} if free is not None else arguments) | keywords)
 
 
 def place(value, number, directory):
@@ -68,8 +67,3 @@ def playbook(module, found):
 def preparation(module, found):
     text = (HERE / "prepare").read_text(encoding="utf-8") + MODULES[module].get("before", "") + "\n"
     return text + "".join(each.prepare for each in found) + 'cd "$top"\n'
-
-
-def expected(module):
-    """Patterns of the intended differences: the task and one difference, in two lines."""
-    return ["Ansible failed halfway", *(each["pattern"] for each in MODULES[module].get("on purpose", []))]

@@ -4,7 +4,6 @@
 # result: the returned values to compare; always: a pattern of the tasks that change in every run.
 # diffs: Ansible prints the lines of files, which are compared too.
 # shared: the cases change the same thing, so that a check and a second run have other results.
-# on purpose: intended differences, each with its reason, as a pattern of the task and, in the next line, the difference.
 
 file:
   arguments:
@@ -22,10 +21,6 @@ file:
   - attributes: [~, ~, ~, ~, ~, ~, +A, RAW -A]
   result: [r.changed]
   always: touch
-  on purpose:
-  - {pattern: '"hard", "src": "file"', reason: a relative src of a hard link is relative to its directory}
-  - {pattern: '"attributes": "-A".*\n(Ansible changed: ; plumb ok|r\d+.changed: Ansible true)', reason: removing an attribute that a file lacks is no change}
-  - {pattern: '"state": "link".*"(owner|group)".*\nonly \w+: \S+/(file|link) [-l]r', reason: "the owner of a link is that of the link, not of its target"}
 
 command:
   plain: true
@@ -37,8 +32,6 @@ command:
   - args: [~, ~, ~, {chdir: HERE}, {creates: HERE/file}, {creates: "HERE/fi*"}, {removes: HERE/none}, {removes: HERE/dangling}, {creates: HERE/dangling}]
   result: [r.changed, r.rc, r.stdout, r.stderr, r.stdout_lines, r.stderr_lines, r.cmd]
   always: .
-  on purpose:
-  - {pattern: 'latin.*\n.*\\udcc3', reason: output that is not UTF-8 contains U+FFFD}
 
 set_fact:
   arguments:
@@ -48,9 +41,6 @@ set_fact:
      {factNN: "RAW 2020-01-01"}, {factNN: "RAW 12:30"}, {factNN: "RAW 0x1f"}, {factNN: "RAW 1_000"}, {factNN: "RAW ~"}, {factNN: "{{ 10 | string }}"}, {factNN: "{{ ['a'] * 2 }}"}, {factNN: "{{ 'a' if false else 'b' }}"}]
   - [{}, {}, {cacheable: true}, {otherNN: b}, {loop: [1, 2], factNN: "{{ item }}"}, {vars: {v: 3}, otherNN: "{{ v }}"}]
   result: [factNN, otherNN, r.changed, r.ansible_facts.factNN]
-  on purpose:
-  - {pattern: 'fact\d+: Ansible ("[\d.]+"|\[1, 2\]|true); plumb ("yes"|"\[1, 2\]"|[\d.]+)$', reason: values keep their types}
-  - {pattern: 'Ansible null; plumb "-"', reason: a converted default applies to null}
 
 template:
   diffs: true
@@ -65,8 +55,6 @@ template:
   - vars: [~, ~, ~, {v: "é'\"<&> $x"}, {v: 1}]
   - [{}, {}, {}, {group: '4'}, {follow: true}]
   result: [r.changed, r.dest, r.checksum, r.mode, r.size]
-  on purpose:
-  - {pattern: '"src": "page.j2", "dest": "[^\n]*/dir/?"[^\n]*\n.*/page', reason: the name in a directory has no extension of templates}
 
 copy:
   diffs: true
@@ -82,14 +70,6 @@ copy:
   - validate: [~, ~, ~, ~, grep -q a %s]
   - [{}, {}, {}, {group: adm}, {follow: true}, {local_follow: false}]
   result: [r.changed, r.dest, r.checksum, r.mode]
-  on purpose:
-  - {pattern: '"content".*"preserve"', reason: a content has no mode to preserve}
-  - {pattern: '"src": "tree".*dest: Ansible "(.*)/"; plumb "\1/tree"', reason: "the result of a directory is about its copy"}
-  - {pattern: '"src": "([^"]*)/?", "remote_src": true, "dest": "\1/?"', reason: "a directory is not copied into itself"}
-  - {pattern: '"remote_src": true, "dest": "[^\n]*/dangling".*"force": false[^\n]*\n(Ansible changed: ; plumb ok|r\d+\.\w+: Ansible|only \w+: [^\n]*/dangling)', reason: "without force, a dangling link stays, as it does in Ansible for a source on the control machine"}
-  - {pattern: '"dest": "[^\n]*/none/".*"(owner|group|directory_mode)".*\nonly \w+: [^\n]*/none d', reason: "outside Ansible content, a new directory at dest has the default permissions"}
-  - {pattern: '^(?![^\n]*"mode")[^\n]*/run", "remote_src": true, "dest": "[^\n]*/(file|link|empty|dangling|-odd[^\n]*)".*\n(r\d+.mode: Ansible "0755"|only \w+: [^\n]* -rw)', reason: "a replaced file does not get the mode of a source on the host"}
-  - {pattern: '"content": "true".*\nlines of .*Ansible \[[^]]*\+True', reason: "Ansible's check prints True, and its apply writes true"}
 
 shell:
   plain: true
@@ -100,18 +80,12 @@ shell:
   - args: [~, ~, ~, {chdir: HERE}, {chdir: HERE/none}, {creates: HERE/file}, {creates: "HERE/fi*"}, {removes: HERE/none}, {executable: /bin/bash}, {stdin: "x\n"}]
   result: [r.changed, r.rc, r.stdout, r.stderr, r.stdout_lines, r.cmd]
   always: .
-  on purpose:
-  - {pattern: '"stdin".*\nAnsible failed: (Error executing command|.*Broken pipe)', reason: a command need not read its input}
-  - {pattern: 'latin.*\n.*\\udcc3', reason: output that is not UTF-8 contains U+FFFD}
-  - {pattern: '\nr\d+.cmd: Ansible "echo a  b"; plumb "echo a \\\\\\n  b"', reason: the returned command keeps a backslash at the end of a line}
 
 fail:
   arguments:
   - [{msg: a b}, {msg: "é '\"$x"}, {}, {msg: "{{ 1 + 1 }}"}, {msg: "{{ none_such }}"}, {msg: [a, b]}]
   - when: [~, false, 1 == 1, none_such is defined, "'a' in 'abc'", [true, false], "'' | length", not false and (1 > 2 or 3 > 2)]
   result: [r.failed, r.msg, r.skipped]
-  on purpose:
-  - {pattern: '\nAnsible failed: .*Conditionals must have a boolean result', reason: a condition need not be a boolean}
 
 lineinfile:
   diffs: true
@@ -126,9 +100,6 @@ lineinfile:
   - mode: [~, ~, ~, ~, '0600']
   - validate: [~, ~, ~, ~, ~, grep -q a %s]
   result: [r.changed]
-  on purpose:
-  - {pattern: '/crlf".*\n.*\\r\\n', reason: added lines end as the others do}
-  - {pattern: '/latin".*\n(Ansible failed: .*codec can.t decode|only \w+: [^\n]*/latin )', reason: bytes that are not UTF-8 stay; Ansible fails}
 
 debug:
   arguments:
@@ -136,9 +107,6 @@ debug:
   - when: [~, ~, ~, false, inventory_hostname == 'testhost']
   - loop: [~, ~, ~, ~, [1, 2], []]
   result: [r.changed, r.msg, r.skipped, r.failed]
-  on purpose:
-  - {pattern: 'msg: Ansible \["a", "1"\]; plumb \["a", 1\]', reason: values keep their types}
-  - {pattern: 'msg: Ansible "All items', reason: loops have no message}
 
 stat:
   arguments:
@@ -149,10 +117,6 @@ stat:
   - get_mime: [true, true, false]
   - get_attributes: [true, true, false]
   result: [r.changed, r.stat.mimetype, r.stat.charset, r.stat.attr_flags, r.stat.attributes, r.stat.exists, r.stat.mode, r.stat.size, r.stat.isdir, r.stat.islnk, r.stat.isreg, r.stat.isfifo, r.stat.pw_name, r.stat.gid, r.stat.checksum, r.stat.lnk_source, r.stat.lnk_target, r.stat.executable, r.stat.path, r.stat.mtime, r.stat.nlink, r.stat.xoth]
-  on purpose:
-  - {pattern: 'path: Ansible "(.*)/"; plumb "\1"$', reason: paths have no slash at the end}
-  - {pattern: '"follow": true.*stat.(mimetype: Ansible "inode/symlink|charset: Ansible "binary)', reason: with follow the type is that of the target}
-  - {pattern: 'file/x".*\nAnsible failed: Not a directory', reason: a path below a file does not exist}
 
 apt:
   plain: true
@@ -173,11 +137,6 @@ apt:
   - policy_rc_d: [~, ~, ~, ~, 101]
   - default_release: [~, ~, ~, ~, bookworm]
   result: [r.changed]
-  on purpose:
-  - {pattern: '"gen\d+>=1.0"', reason: versions are exact or patterns}
-  - {pattern: '"genvirtual\d+", "state": "latest".*\nAnsible failed', reason: the latest version of a virtual package is that of its provider}
-  - {pattern: '"name": "".*\n', reason: an empty name is an empty list}
-  - {pattern: 'automatic gen', reason: "a package that is installed already keeps its mark as automatic"}
 
 assert:
   arguments:
@@ -185,11 +144,6 @@ assert:
   - [{}, {}, {msg: a b}, {fail_msg: "é '\"", success_msg: "{{ 1 }}"}]
   - quiet: [~, ~, true]
   result: [r.changed, r.failed, r.msg]
-  on purpose:
-  - {pattern: '"quiet": true.*\n.*msg: Ansible', reason: a quiet assertion returns no message}
-  - {pattern: '"that": \[\]', reason: an assertion needs an expression}
-  - {pattern: '"success_msg": "{{ 1 }}".*\nAnsible failed: argument', reason: a message can be a number}
-  - {pattern: '\nAnsible failed: .*Conditionals must have a boolean result', reason: a condition need not be a boolean}
 
 wait_for:
   plain: true
@@ -217,8 +171,6 @@ user:
   - [{}, {}, {}, {password: '!'}, {password: '*'}, {password: '$6$saltsalt$abc./DEF'}, {password: '$6$other$abc./DEF', update_password: on_create}, {password: ''}]
   - [{}, {}, {}, {system: true}, {expires: 1893456000}, {expires: -1}, {expires: 1893499999.5}, {password_lock: true}, {password_lock: false}, {non_unique: true}, {password_expire_max: 90, password_expire_min: 1}]
   result: [r.changed, r.name, r.uid, r.group, r.groups, r.home, r.shell, r.comment, r.append, r.state]
-  on purpose:
-  - {pattern: '"password": "".*shadow', reason: "an empty password locks the user"}
 
 get_url:
   plain: true
@@ -233,10 +185,6 @@ get_url:
   - headers: [~, ~, ~, {X-Test: a b}, "a:b,c:d"]
   - [{}, {}, {}, {url_username: me, url_password: secret}, {timeout: 2}, {validate_certs: false}]
   result: [r.changed, r.dest, r.status_code, r.checksum_src, r.mode]
-  on purpose:
-  - {pattern: 'https?://.*\n.*status_code', reason: plumb sends no request if the file exists}
-  - {pattern: 'checksum_src: Ansible', reason: "the result has no digest of the source"}
-  - {pattern: '"url": "http(?![^\n]*"(checksum"|force": true))[^\n]*"dest": "[^"]*/(file|link|-odd).*\n(Ansible changed: OK|r\d+.changed: Ansible true|only .* contains )', reason: "outside Ansible content, an existing file stays unless the task has force, if_newer or a checksum"}
 
 uri:
   plain: true
@@ -251,20 +199,12 @@ uri:
   - [{}, {}, {}, {url_username: a, url_password: "é:", force_basic_auth: true}, {timeout: 2}]
   result: [r.changed, r.failed, r.status, r.content, r.json, r.url, r.redirected, r.content_type, r.path]
   always: .
-  on purpose:
-  - {pattern: '"method": "(PUT|POST|post|PATCH|DELETE)".*\n(Ansible ok|r\d+.changed: Ansible false)', reason: a request that may change something counts as a change}
-  - {pattern: '"follow_redirects": "urllib2"', reason: "only the documented values are known"}
-  - {pattern: '"body": \{.*\n.*(content|json): Ansible', reason: "equal values are encoded with other spaces and separators"}
-  - {pattern: '//u:p%40@', reason: "a URL with a password is as in the task"}
 
 include_vars:
   arguments:
   - [{free: vars/a.yml}, {free: a.yml}, {file: a.yml}, {file: b.json}, {file: none.yml}, {dir: vars/many}, {dir: vars/many, files_matching: 'x'}, {dir: vars/many, ignore_files: [x.yml]}, {dir: vars/many, extensions: [json], ignore_unknown_extensions: true}, {dir: vars/many, depth: 1}, {file: text.txt}, {file: empty.yml}, {dir: none}]
   - name: [~, ~, incNN, 'inc NN']
   result: [r.changed, r.failed, incNN, r.ansible_facts]
-  on purpose:
-  - {pattern: '"y": "2"', reason: "values keep their types"}
-  - {pattern: '"name": "inc \d+"', reason: "a variable has a name that expressions can use"}
 
 git:
   plain: true
@@ -276,10 +216,6 @@ git:
   - force: [~, ~, true]
   - [{}, {}, {}, {depth: 1}, {update: false}, {clone: false}, {single_branch: true}, {recursive: false}]
   result: [r.changed, r.before, r.after]
-  on purpose:
-  - {pattern: '"clone": false', reason: "without a checkout there is nothing to do; Ansible asks the repository and reports a change that it does not make"}
-  - {pattern: '"repo": "/srv[^\n]*\n(Ansible changed: ; plumb ok|r\d+.changed: Ansible true)', reason: "the URL of a local repository stays a path; Ansible adds file://"}
-  - {pattern: '"origin/dev".*\nonly \w+: .* HEAD( -> dev)?, origin/dev$', reason: a branch of the remote is checked out as a local branch}
 
 replace:
   diffs: true
@@ -292,11 +228,6 @@ replace:
   - mode: [~, ~, ~, ~, '0600']
   - validate: [~, ~, ~, ~, ~, grep -q a %s]
   result: [r.changed]
-  on purpose:
-  - {pattern: 'before/after params did not match', reason: the mode is set and an invalid expression reported in any case}
-  - {pattern: '"mode": "0600".*"(before|after)": "none"|"(before|after)": "none".*"mode": "0600"', reason: the mode is set in any case}
-  - {pattern: '/crlf".*\nonly (Ansible: [^\n]*/crlf contains b.[^\\]*\\n|plumb: [^\n]*/crlf contains b.[^\\]*\\r\\n)', reason: the file keeps its line endings}
-  - {pattern: '/empty".*"(before|after)".*"mode": "0600".*\n(r\d+.changed: Ansible false|only \w+: [^\n]*/empty -rw)', reason: the mode is set in any case}
 
 cron:
   diffs: true
@@ -356,8 +287,6 @@ add_host:
   - [{}, {groups: gNN}, {groups: [gNN, g2]}, {groups: 'gNN,g2'}, {group: gNN}, {groupname: 'gNN'}]
   - [{}, {v: 1}, {ansible_host: 127.0.0.1}, {v: {a: b}}]
   result: [groups.gNN, "hostvars['hNN'].v", "hostvars['hNN'].ansible_host"]
-  on purpose:
-  - {pattern: 'Ansible changed: ; plumb ok', reason: "it changes only the memory of plumb"}
 
 find:
   arguments:
@@ -373,17 +302,12 @@ find:
   - contains: [~, ~, ~, a=1, '.*b', '^e']
   - get_checksum: [~, ~, true]
   result: [r.changed, r.matched, r.files | map(attribute='path') | sort, r.files | map(attribute='mode') | sort, r.files | map(attribute='size') | sort]
-  on purpose:
-  - {pattern: '"patterns": "\(".*\n', reason: an invalid regular expression is an error}
-  - {pattern: '"paths": "[^"]*\{a,b\}', reason: "paths are absolute, and a comma separates them"}
 
 pause:
   arguments:
   - [{seconds: 0}, {seconds: 1}, {minutes: 0}, {seconds: '1'}, {seconds: -1}, {seconds: 1, prompt: "é"}, {seconds: 1, echo: false}, {seconds: x}]
   - when: [~, ~, false]
   result: [r.changed, r.failed]
-  on purpose:
-  - {pattern: '"seconds": -1', reason: "a time is not negative"}
 
 slurp:
   arguments:
@@ -403,8 +327,6 @@ apt_repository:
   - state: [~, present, absent]
   - update_cache: [false]
   result: [r.changed]
-  on purpose:
-  - {pattern: '"filename": "gen.\d+.list"', reason: "the extension is not repeated"}
 
 fetch:
   arguments:
@@ -427,10 +349,6 @@ mount:
   - backup: [~, ~, ~, ~, true]
   - fstab: [~, ~, ~, HERE/fstab]
   result: [r.changed, r.name, r.opts, r.fstab]
-  on purpose:
-  - {pattern: '"boot": false', reason: "boot: false has an effect beside the option defaults, too"}
-  - {pattern: '"path": "[^"]*/"', reason: "paths have no slash at the end"}
-  - {pattern: '"state": "(unmounted|remounted|absent\w*)".*\nonly Ansible: \S+/fstab (contains b..$|-rw)', reason: no empty fstab is created}
 
 sysctl:
   plain: true
@@ -443,8 +361,6 @@ sysctl:
   - reload: [false]
   - ignoreerrors: [~, ~, true]
   result: [r.changed]
-  on purpose:
-  - {pattern: 'contains.*(# a|;x)', reason: "other lines stay as they are, and a name with slashes is the same"}
 
 unarchive:
   prepare: ['', '', '', tar -xf /srv/archives/a.tar -C dir, tar -xf /srv/archives/a.tar -C dir; echo x >dir/tree/x]
@@ -456,12 +372,6 @@ unarchive:
   - owner: [~, ~, ~, daemon]
   - group: [~, ~, ~, adm]
   result: [r.changed, r.dest, r.handler, r.files | sort if r.files is defined else '-']
-  on purpose:
-  - {pattern: 'none.tgz.*not run', reason: "a missing file of the control machine is found before the run"}
-  - {pattern: 'skipped, since', reason: "what creates names exists, so the task is in sync"}
-  - {pattern: '"src": "(tree.tgz|/srv/archives/a\.[a-z.]+)", (?![^\n]*"creates": "[^"]*/file")[^\n]*\n(Ansible ok: ; plumb changed|r\d+.changed: Ansible false; plumb true)', reason: the first run unpacks even if no file differs}
-  - {pattern: '\nr\d+.handler: ', reason: the result does not name a class of Ansible}
-  - {pattern: '\nr\d+.dest: Ansible "(.*)/"; plumb "\1"', reason: paths have no slash at the end}
 
 blockinfile:
   diffs: true
@@ -477,12 +387,6 @@ blockinfile:
   - backup: [~, ~, ~, ~, true]
   - validate: [~, ~, ~, ~, ~, grep -q a %s]
   result: [r.changed]
-  on purpose:
-  - {pattern: '"marker": "none"', reason: "plumb adds a block without marks once, Ansible in every run"}
-  - {pattern: '/file".*"state": "absent"', reason: "a missing line end stays missing if there is no block"}
-  - {pattern: '/link".*\n.*-rw', reason: "the mode is that of the target of a link"}
-  - {pattern: '/latin".*\n(Ansible failed: .*codec can.t decode|only \w+: [^\n]*/latin )', reason: bytes that are not UTF-8 stay; Ansible fails}
-  - {pattern: '/crlf".*\nonly \w+: [^\n]*/crlf contains b.a=1\\r\\n', reason: added lines end as the others do}
 
 set_stats:
   arguments:
@@ -490,9 +394,6 @@ set_stats:
   - per_host: [~, true]
   - aggregate: [~, ~, false]
   result: [r.changed, r.failed, r.ansible_stats.data, r.ansible_stats.per_host, r.ansible_stats.aggregate]
-  on purpose:
-  - {pattern: '"(a b|1a)".*\n', reason: "any text is a name"}
-  - {pattern: 'data: Ansible .*"2"', reason: "values keep their types"}
 
 ini_file:
   diffs: true
@@ -507,22 +408,12 @@ ini_file:
   - backup: [~, ~, ~, ~, true]
   - mode: [~, ~, ~, '0600']
   result: [r.changed]
-  on purpose:
-  - {pattern: 'none.*contains', reason: plumb writes no empty line at the beginning of a new file}
-  - {pattern: '/(ini|empty)".*contains', reason: "only the lines of the option change: no empty line at the beginning or end, no other line ends"}
-  - {pattern: '"value": "?(yes|true)"?.*contains', reason: "a boolean is written as true"}
-  - {pattern: '/latin".*\n', reason: "bytes that are not UTF-8 stay"}
-  - {pattern: '"value": "".*contains', reason: an empty value has no space before it}
-  - {pattern: '/link".*\nonly \w+: [^\n]*/(link|file) ', reason: a symbolic link is followed}
 
 package_facts:
   arguments:
   - manager: [~, auto, [apt], [auto], apt, [rpm], [apt, rpm], nonesuch]
   - strategy: [~, first, all]
   result: [r.changed, r.failed, 'ansible_facts.packages.bash', 'ansible_facts.packages.git[0].version']
-  on purpose:
-  - {pattern: '"category"', reason: "the result has what playbooks use"}
-  - {pattern: '"manager": (\["rpm"\]|"nonesuch")', reason: "the host decides which manager answers"}
 
 iptables:
   plain: true
@@ -538,8 +429,6 @@ iptables:
   - [{jump: ACCEPT}, {jump: DROP}, {jump: LOG, log_prefix: 'a b', log_level: info}, {jump: REJECT, reject_with: tcp-reset}, {reject_with: icmp-port-unreachable}, {jump: RETURN, rule_num: '1'}, {}]
   - state: [~, present, absent]
   result: [r.changed]
-  on purpose:
-  - {pattern: '"action": "append".*\n.*when it has "rule_num"', reason: a position needs an insertion}
 
 authorized_key:
   diffs: true
@@ -555,10 +444,6 @@ authorized_key:
   - key_options: [~, ~, ~, 'from="192.0.2.1",no-pty', '']
   - comment: [~, ~, ~, é x]
   result: [r.changed]
-  on purpose:
-  - {pattern: 'AAAAgQ==( ?)\\n', reason: "a key without a comment ends without a space"}
-  - {pattern: 'none/keys".*"manage_dir": false[^\n]*\n(Ansible changed: ; plumb failed|r\d+.changed: Ansible true|only Ansible: \S+/(none|dangling/keys)|[^\n]*\(check failed\))', reason: "without manage_dir, no directory is created"}
-  - {pattern: '"user": "nonesuch".*"state": "absent".*\n(Ansible failed: Failed to lookup|only \w+: \S+/keys )', reason: a key can be removed after its user}
 
 raw:
   plain: true
@@ -567,17 +452,12 @@ raw:
   - args: [~, ~, ~, {executable: /bin/bash}]
   result: [r.changed, r.rc, r.stdout, r.stderr, r.stdout_lines]
   always: .
-  on purpose:
-  - {pattern: 'r\d+\.std(out|err)(_lines)?: Ansible', reason: "it is the same as shell, which omits the line end at the end of the output"}
-  - {pattern: 'creates=x"', reason: "it is the same as shell, whose arguments are separate"}
 
 group_by:
   arguments:
   - key: [gNN, 'g NN-x', "g{{ inventory_hostname }}NN", 'NN', éNN, g.NN, "{{ none_such }}"]
   - parents: [~, ~, pNN, [pNN, qNN]]
   result: [groups.gNN, groups.pNN, "groups['g-NN-x']", "groups['éNN']", "groups['NN']", "groups['g.NN']", groups.gtesthostNN]
-  on purpose:
-  - {pattern: 'Ansible changed: ; plumb ok', reason: "it changes only the memory of plumb"}
 
 script:
   plain: true
@@ -586,9 +466,6 @@ script:
   - args: [~, ~, {chdir: HERE}, {creates: HERE/file}, {creates: HERE/none}, {removes: HERE/none}, {executable: /bin/bash}, {chdir: HERE/none}]
   result: [r.changed, r.rc, r.stdout, r.stdout_lines, r.failed, r.skipped]
   always: .
-  on purpose:
-  - {pattern: 'Ansible skipped: .*exist.*plumb ok|skipped: Ansible true', reason: "a path in creates or removes is no condition of the task"}
-  - {pattern: 'stdout: Ansible "(.*)\\n"; plumb "\1"$', reason: "the output has no line end at the end, as that of shell"}
 
 synchronize:
   arguments:
@@ -627,8 +504,6 @@ tempfile:
   - suffix: [~, ~, .x, "é 'x"]
   result: [r.changed, r.state, r.failed]
   always: .
-  on purpose:
-  - {pattern: 'r\d+\.state: Ansible', reason: "the result has the path only"}
 
 known_hosts:
   diffs: true
@@ -639,9 +514,6 @@ known_hosts:
   - key: [~, nodeNN ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFh, 'nodeNN ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFhQWFBYUFh me é', '[nodeNN]:2222 ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAAgQ==', nonsense]
   - state: [~, present, absent, absent]
   result: [r.changed]
-  on purpose:
-  - {pattern: '/none/hosts"', reason: "a missing directory is created"}
-  - {pattern: 'hosts\.old', reason: "no copy of the old file stays"}
 
 archive:
   prepare: [rm fifo]
@@ -653,10 +525,6 @@ archive:
   - remove: [~, ~, ~, true]
   - force_archive: [~, ~, ~, true]
   result: [r.changed, r.failed, r.state, r.archived | sort if r.archived is defined else '-', r.missing]
-  on purpose:
-  - {pattern: '/out(\.tgz)? contains', reason: "the bytes depend on the program that packs; ArchiveModuleTest compares the members"}
-  - {pattern: '/none".*(Nothing to pack|\nr\d+.failed: Ansible false)', reason: "nothing to pack is an error"}
-  - {pattern: '"zip".*\nr\d+.archived .*; plumb .*/dir/sub", ', reason: the directories of a zip file are listed too}
 
 htpasswd:
   prepare: ['', '', "printf 'a:$apr1$saltsalt$pyWVQ4jY/rOcw0XSVYOIN0\\n# x\\nb:x\\n' >users", "printf 'b:x' >users"]
@@ -668,11 +536,6 @@ htpasswd:
   - create: [~, ~, ~, false]
   - mode: [~, ~, '0640']
   result: [r.changed, r.failed]
-  on purpose:
-  - {pattern: 'contains b.[^\n]*\$(apr1|5|6)\$', reason: "salts are random"}
-  - {pattern: '"crypt_scheme": "plaintext"', reason: "passwords are hashed"}
-  - {pattern: '"nonesuch"', reason: "an unknown scheme is an error"}
-  - {pattern: '"state": "absent"[^\n]*"mode"', reason: "a changed mode is reported"}
 
 pam_limits:
   diffs: true
@@ -686,10 +549,6 @@ pam_limits:
   - [{}, {}, {use_max: true}, {use_min: true}, {comment: "é # b"}, {backup: true}]
   - dest: [HERE/limits, HERE/limits, HERE/new]
   result: [r.changed, r.msg]
-  on purpose:
-  - {pattern: '"backup": true[^\n]*\n.*/(new|limits)~', reason: "a backup has the old content, and a file that did not exist has none"}
-  - {pattern: '# a\\n', reason: "a line does not get the comment of another one"}
-  - {pattern: '# End of file', reason: "a new line begins after the end of the last one"}
 
 assemble:
   diffs: true
@@ -704,8 +563,6 @@ assemble:
   - backup: [~, ~, ~, true]
   - validate: [~, ~, ~, ~, grep -q a %s]
   result: [r.changed, r.checksum]
-  on purpose:
-  - {pattern: '/link".*\nonly \w+: [^\n]*/(link|file) ', reason: a symbolic link is followed}
 
 git_config:
   prepare: ['', "printf '[user]\\n\\tname = a b\\n[core]\\n\\teditor=vi\\n' >config", "printf '[user]\\n\\tname = a\\n\\tname = b\\n' >config"]
@@ -715,11 +572,6 @@ git_config:
   - [{scope: file, file: HERE/config}]
   - add_mode: [~, ~, ~, add]
   result: [r.changed, r.config_value]
-  on purpose:
-  - {pattern: '"add_mode"', reason: "the compared version of Ansible lacks add_mode"}
-  - {pattern: '"nodot"', reason: "a setting needs a section"}
-  - {pattern: '"value": "true"', reason: "a text stays as it is written"}
-  - {pattern: '\nAnsible failed: .*(a value must be specified|are missing: value)', reason: "a task without a value reads the setting"}
 
 debconf:
   plain: true
@@ -756,8 +608,6 @@ timezone:
   - name: [Europe/Berlin, UTC, Etc/UTC, None/NN, 'America/Argentina/Buenos_Aires']
   - hwclock: [~]
   result: [r.changed]
-  on purpose:
-  - {pattern: '"UTC"', reason: "Ansible fails because UTC is a link to Etc/UTC"}
 
 xml:
   prepare: ["printf '<?xml version=\"1.0\" encoding=\"UTF-8\"?>\\n<a x=\"1\">\\n  <b>é</b>\\n  <b/>\\n</a>\\n' >doc"]
@@ -767,8 +617,6 @@ xml:
   - pretty_print: [~, ~, true]
   result: [r.changed, r.count, r.matches]
   always: add_children
-  on purpose:
-  - {pattern: '"value": 2', reason: "a number is a text; Ansible ends with a stack trace"}
 
 acl:
   arguments:
@@ -778,8 +626,6 @@ acl:
   - recursive: [~, ~, ~, true]
   - default: [~, ~, ~, true]
   result: [r.changed]
-  on purpose:
-  - {pattern: '\nAnsible failed: .permissions. MUST NOT be set', reason: an entry is removed whatever its permissions are}
 
 capabilities:
   plain: true
@@ -788,5 +634,3 @@ capabilities:
   - capability: [cap_net_raw+ep, cap_net_raw=ep, 'cap_net_admin,cap_net_raw+eip', cap_chown+i, CAP_CHOWN+ep, nonsense]
   - state: [~, present, absent]
   result: [r.changed]
-  on purpose:
-  - {pattern: '"nonsense"', reason: "a name that is no capability is an error"}

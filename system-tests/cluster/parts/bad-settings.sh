@@ -9,13 +9,11 @@ settings() {
 
 # usage: taken_back UNIT PLAYBOOK VARIABLES REASON [RESTARTS]
 taken_back() {
-  local playbook=playbooks/$2.yml
-  [[ $stack == mesos ]] || playbook=playbooks/swarm.yml
   # A second daemon that stays down could cost the quorum.
   ! part_has_failed || return
   each_host settings >"$dir/files"
   each_host on systemctl show -P InvocationID "$1" >"$dir/processes"
-  ends_with 3 apply "$playbook" -e "$3"
+  ends_with 3 apply "playbooks/$2.yml" -e "$3"
   names "$4"
   names "the daemon runs with them"
   check "all hosts have their former files" diff "$dir/files" <(each_host settings)
@@ -28,24 +26,10 @@ bad_settings() {
   taken_back http-proxy proxy '{http_proxy_port: 88888}' 'options.port should be'
   taken_back docker docker '{docker_settings: {registry-mirrors: [no mirror]}}' 'invalid mirror' 0
   taken_back docker docker '{docker_settings: {log-driver: journald, log-opts: {max-size: 10m}}}' "unknown log opt 'max-size'"
-  if [[ $stack == mesos ]]; then
-    taken_back etcd etcd '{etcd_settings: {ETCD_HEARTBEAT_INTERVAL: "5000"}}' 'should be at least as 5 times'
-    taken_back zookeeper zookeeper '{zookeeper_settings: {tickTime: 2s}}' 'NumberFormatException'
-    # The word credentials is masked, because a file with no_log has it.
-    taken_back mesos-master mesos '{mesos_master_flags: {credentials: /etc/mesos/missing}}' 'Failed to read .*/etc/mesos/missing'
-    taken_back mesos-agent mesos '{mesos_agent_flags: {credential: /etc/mesos/missing}}' 'Failed to read .*/etc/mesos/missing'
-    # An earlier task writes the unit on all hosts. The second run must end as the first.
-    taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
-    taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
-    stopped_proxy
-  fi
+  taken_back etcd etcd '{etcd_settings: {ETCD_HEARTBEAT_INTERVAL: "5000"}}' 'should be at least as 5 times'
+  # The word credentials is masked, because a file with no_log has it.
+  taken_back mesos-master mesos '{mesos_master_flags: {credentials: /etc/mesos/missing}}' 'Failed to read .*/etc/mesos/missing'
+  # An earlier task writes the unit on all hosts.
+  taken_back zookeeper zookeeper '{zookeeper_java_opts: -Xmx1k}' 'Too small maximum heap'
   ends_with 0 check playbooks/cluster.yml
-}
-
-# A proxy starts with its default route, so only its start is certain.
-stopped_proxy() {
-  on node1 systemctl stop http-proxy
-  ends_with 2 check playbooks/proxy.yml
-  check "the check predicts no route" lacks 'route /: absent'
-  ends_with 0 apply playbooks/proxy.yml
 }

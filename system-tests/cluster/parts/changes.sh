@@ -6,13 +6,11 @@
 #   felix      a Felix that keeps crashing fails the run
 #   changes    three steps, each of which builds on the one before it, and ends with the saved work and a clean check:
 #
-#   planned    one saved plan: a dockerd flag, a line of the Dockerfile, a package and a further image; on Mesos also an etcd setting,
+#   planned    one saved plan: a dockerd flag, a line of the Dockerfile, a package and a further image, an etcd setting,
 #              a pool, a service, and the notebook's host leaving the agents
-#   moved      another notebook_dir; on Mesos, that agent returns, a member leaves etcd, and two masters leave
+#   moved      another notebook_dir; that agent returns, a member leaves etcd, and two masters leave
 #   range      another container_cidr is refused, and works by the procedure that the refusal names; the member and the masters return
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
-
-# ---- what is shown
 
 notebook() {
   enter
@@ -44,14 +42,12 @@ planned() {
   # shellcheck disable=SC2016 # for the template
   printf '%s\n' 'FROM ${base_image}' 'CMD ["sleep", "infinity"]' >templates/tool/Dockerfile.ftl
   set_variable container_images '[{name: "tool:latest", build: {template: tool/Dockerfile.ftl}}]'
-  if [[ $stack == mesos ]]; then
-    set_variable etcd_settings '{ETCD_AUTO_COMPACTION_RETENTION: 1h}'
-    set_variable calico_pools '[{cidr: 198.51.100.0/24, network: batch}]'
-    set_variable mesos_services "[$(sed -n 's/^  - \({name: jupyter\)/\1/p' "$here/../playbooks/roles/mesos_service/defaults/main.yml"), \
-      {name: tool, image: 'tool:latest', network: batch, ip: 198.51.100.7, cpus: 0.1, mem: 32}]"
-    # shellcheck disable=SC2048,SC2086 # the other hosts
-    set_group mesos_agent ${hosts[*]/$former/}
-  fi
+  set_variable etcd_settings '{ETCD_AUTO_COMPACTION_RETENTION: 1h}'
+  set_variable calico_pools '[{cidr: 198.51.100.0/24, network: batch}]'
+  set_variable mesos_services "[$(sed -n 's/^  - \({name: jupyter\)/\1/p' "$here/../playbooks/roles/mesos_service/defaults/main.yml"), \
+    {name: tool, image: 'tool:latest', network: batch, ip: 198.51.100.7, cpus: 0.1, mem: 32}]"
+  # shellcheck disable=SC2048,SC2086 # the other hosts
+  set_group mesos_agent ${hosts[*]/$former/}
   plumb_ends 2 plan site.yml -o .plumb/changes.plan
   names '^ +\+ENV LESSON=5'
   names "ends the notebook's kernels"
@@ -61,7 +57,6 @@ planned() {
   # shellcheck disable=SC2016 # for the container's shell
   check "the notebook has the line and the package" cell 'test "$LESSON" = 5 && python3 -c "import tabulate"'
   check "all hosts have the further image" each_host on docker image inspect tool:latest
-  [[ $stack == mesos ]] || return
   check "the service answers in the new pool" on "$former" ping -c 1 -w 60 198.51.100.7
   check "$former has no agent and no task" on "$former" '! systemctl is-active mesos-agent && ! docker ps | grep mesos-'
 }
@@ -69,17 +64,15 @@ planned() {
 # Independent changes share a run, because each run takes minutes.
 moved() {
   cp inventory/hosts.yml "$dir/inventory"
-  if [[ $stack == mesos ]]; then
-    sed -i '/^    node2:/a\      etcd_state: absent' inventory/hosts.yml
-    plumb_ends 0 apply playbooks/etcd.yml -e cluster_allow_even=true
-    cat "$dir/inventory" >inventory/hosts.yml
-    set_variable cluster_allow_even true
-    set_group etcd node0 node1
-    set_group mesos_agent node0 node1 node2
-    set_group mesos_master node0
-    is_refused "plumb run node1 -m service -a 'name=mesos-master state=stopped enabled=false'"
-    plumb_ends 0 run node1,node2 -m service -a 'name=mesos-master state=stopped enabled=false'
-  fi
+  sed -i '/^    node2:/a\      etcd_state: absent' inventory/hosts.yml
+  plumb_ends 0 apply playbooks/etcd.yml -e cluster_allow_even=true
+  cat "$dir/inventory" >inventory/hosts.yml
+  set_variable cluster_allow_even true
+  set_group etcd node0 node1
+  set_group mesos_agent node0 node1 node2
+  set_group mesos_master node0
+  is_refused "plumb run node1 -m service -a 'name=mesos-master state=stopped enabled=false'"
+  plumb_ends 0 run node1,node2 -m service -a 'name=mesos-master state=stopped enabled=false'
   set_variable notebook_dir /srv/notebooks
   on node2 'mkdir -p /srv/notebooks/files && echo other >/srv/notebooks/files/other'
   plumb_ends 6 apply playbooks/notebook-files.yml
@@ -89,33 +82,27 @@ moved() {
   is_whole
   # Until its service has the new mounts, the notebook is launched with the old ones, and docker creates those again.
   check "the former directory has no files" each_host on '! find /var/lib/plumb-notebooks ! -type d 2>/dev/null | grep .'
-  [[ $stack == mesos ]] || return
   check "etcd has two members" same "$(etcdctl member list | wc -l)" 2
   check "all hosts are agents" each_host on systemctl is-active mesos-agent
 }
 
 range() {
-  local options=()
   set_variable container_cidr 203.0.113.0/24
-  if [[ $stack == mesos ]]; then
-    set_variable jupyter_address 203.0.113.100
-    set_group etcd node0 node1 node2
-    set_group mesos_master node0 node1 node2
-    options=(-e mesos_allow_registry_loss=true)
-  fi
+  set_variable jupyter_address 203.0.113.100
+  set_group etcd node0 node1 node2
+  set_group mesos_master node0 node1 node2
   is_refused 'plumb apply playbooks/remove-network.yml -e remove_network=yes && plumb up'
   plumb_ends 0 apply playbooks/remove-network.yml -e remove_network=yes
-  plumb_ends 0 up "${options[@]}"
+  plumb_ends 0 up -e mesos_allow_registry_loss=true
   is_whole
   find_notebook
   check "the notebook is in the new range" on "$host" "docker inspect $container | grep '\"IPAddress\": \"203[.]0[.]113[.]'"
-  [[ $stack == mesos ]] || return
   check "etcd has three members" same "$(etcdctl member list | wc -l)" 3
   check "all hosts are masters" each_host on systemctl is-active mesos-master
 }
 
 backups() {
-  local standby top=${files%/*} aside folder=/var/backups/plumb-cluster/generations
+  local standby top=${files%/*} aside
   enter
   find_notebook
   standby=$([[ $host == node0 ]] && echo node1 || echo node0)
@@ -124,8 +111,8 @@ backups() {
   set_variable backup_generations 2
   plumb_ends 0 apply playbooks/backup-schedule.yml
   check "three more backups succeed" on "$standby" 'for _ in 1 2 3; do sleep 1; systemctl start plumb-backup || exit; done'
-  check "two stay" same "$(on "$standby" "ls $folder/*.gpg | wc -l")" 2
-  plumb_ends 0 run "$standby" -m fetch -a "src=$folder/newest dest=$PWD/.plumb/cluster.gpg flat=true"
+  check "two stay" same "$(on "$standby" "ls $generations/*.gpg | wc -l")" 2
+  plumb_ends 0 run "$standby" -m fetch -a "src=$generations/newest dest=$PWD/.plumb/cluster.gpg flat=true"
   plumb_ends 0 run "$standby" -m fetch -a "src=/etc/plumb-backup/password dest=$PWD/.plumb/backup-password flat=true"
   mkdir -p "$dir/keys"
   gpg --homedir "$dir/keys" --batch --quiet --no-autostart --pinentry-mode loopback --passphrase-file .plumb/backup-password \

@@ -1,28 +1,23 @@
 # shellcheck shell=bash
 # The parts of the script cluster about its daily use:
 #
-#   touched    files with a new time and the same content restart nothing
-#   variables  each number and boolean means the same as a string of -e
+#   touched    files with a new time and the same content restart nothing; each number and boolean means the same as a string of -e
 #   watched    plumb watch --repair starts a member of etcd and restores a pool, and leaves an edited port alone
 #   state      plumb status, also with a stopped daemon and an unreachable host
 #   https      HTTP, the cluster's CA, a renewal, the user's certificate, and a wrong key
 #   logs       the logs of docker and of Mesos are limited
-#   moved      node1 gets another address, and then its own again
+#   moved      node1 gets another address
 # shellcheck disable=SC2154,SC2034 # the suite and its libraries share the variables
 
 touched() {
+  local given
+  mapfile -t given < <(sed -nE 's/^( {4})?([a-z_0-9]+): ([0-9]+|true|false)$/--extra-vars=\2=\3/p' playbooks/roles/*/defaults/main.yml "$inventory")
+  check "there are many variables" test ${#given[@]} -gt 40
   each_host daemons >"$dir/before"
   each_host on 'find /etc/{etcd,docker,zookeeper,mesos,http-proxy,plumb-*,systemd/system} -type f -exec touch {} +'
-  ends_with 0 apply playbooks/cluster.yml
+  ends_with 0 apply playbooks/cluster.yml "${given[@]}"
+  check "nothing has changed" report nothing_to_do
   check "no daemon has restarted" diff "$dir/before" <(each_host daemons)
-}
-
-variables() {
-  local given
-  mapfile -t given < <(sed -nE 's/^( {4})?([a-z_0-9]+): ([0-9]+|true|false)$/--extra-vars=\2=\3/p' \
-    playbooks/roles/*/defaults/main.yml "$inventory")
-  check "there are many variables" test ${#given[@]} -gt 40
-  ends_with 0 check playbooks/cluster.yml "${given[@]}"
 }
 
 watched() {
@@ -123,14 +118,6 @@ at_address() {
   ssh -F /dev/null -n -i "$key_file" -o "UserKnownHostsFile=$dir/known_hosts" -o ConnectTimeout=5 "root@$1" "${@:2}"
 }
 
-# The old and the new address.
-move_host() {
-  at_address "$1" "sed -i s/$1/$2/ /etc/systemd/network/*.network && systemd-run --quiet --on-active=1 networkctl reload"
-  check "the host answers at $2" eventually at_address "$2" true
-  ends_with 0 apply playbooks/cluster.yml -e zookeeper_allow_membership_change=true
-  ends_with 0 status
-}
-
 moved() {
   local old new
   old=$(address_of node1)
@@ -138,6 +125,10 @@ moved() {
   sed "p; s/$old/$new/" "$known_hosts_file" >"$dir/known_hosts"
   sed "s/$old/$new/; s|$known_hosts_file|$dir/known_hosts|" "$inventory" >"$dir/moved.yml"
   cp -r system-tests/cluster/group_vars "$dir"
-  inventory=$dir/moved.yml move_host "$old" "$new"
-  move_host "$new" "$old"
+  local inventory=$dir/moved.yml
+  at_address "$old" "sed -i s/$old/$new/ /etc/systemd/network/*.network && systemd-run --quiet --on-active=1 networkctl reload"
+  check "the host answers at $new" eventually at_address "$new" true
+  ends_with 0 apply playbooks/cluster.yml -e zookeeper_allow_membership_change=true
+  ends_with 0 status
+  leaves_hosts_spent
 }

@@ -14,8 +14,6 @@ source "$here/../lab/lib/cgroups.sh"
 source "$here/../lab/lib/closed.sh"
 
 readonly mirror=mirror.provider.test provider_ca=/usr/local/share/ca-certificates/provider.crt
-# As in docs/reference/cluster-reference.md, "Ports".
-declare -rA tcp_ports=([swarm]='2377,7946,22000' [mesos]='179,2181,2379,2380,2888,3888,5050,5051,7946,22000,32768:60999')
 
 provider() {
   ip netns exec "plumb-provider-$number" "$@"
@@ -114,18 +112,15 @@ COMMIT
 RULES
 }
 
-open_private_ports() { # TCP UDP
+# As in docs/reference/cluster-reference.md, "Ports".
+open_private_ports() {
   provider iptables-restore --noflush <<RULES
 *filter
 :private -
--A private -p udp -m multiport --dports $2 -j ACCEPT
+-A private -p udp -m multiport --dports 4789,7946 -j ACCEPT
 -A private -p tcp -m conntrack --ctstate ESTABLISHED -j ACCEPT
--A private -p tcp -m multiport --dports $1 -j ACCEPT
+-A private -p tcp -m multiport --dports 179,2181,2379,2380,2888,3888,5050,5051,7946,22000,32768:60999 -j ACCEPT
 -A private -p icmp -j ACCEPT
 COMMIT
 RULES
-}
-
-open_ports_of() { # STACK
-  open_private_ports "${tcp_ports[$1]}" 4789,7946
 }

@@ -4,7 +4,7 @@ import os
 import shutil
 from pathlib import Path
 
-from recipes import Repository, Service, output, write  # type: ignore
+from recipes import Repository, Service, load, output, write  # type: ignore
 
 from lab import PLUMB, ROOT, Lab  # type: ignore
 
@@ -122,6 +122,19 @@ class Story:
         service.merge("revert")
         self.deploys("the revert")
         self.is_at_main("mode busy")
+
+    def manual(self) -> None:
+        service, task = self.service, '    - {name: old, copy: {dest: /etc/sudoers.d/old, content: "games ALL=/bin/true\\n", mode: "0440"}}\n'
+        service.lab.reset(HOST)
+        service.push([["site.yml", "  handlers:", task + "  handlers:"]])
+        self.expect("it applies", service.job("manual", command="apply site.yml") == 0)
+        service.repository.change("typo", [["site.yml", "ALL=/bin/true", "ALL /bin/true"]])
+        self.expect("a validator stops a pull request", service.job("plan", "typo") != 0 and "visudo" in service.log)
+        service.push([["site.yml", task + "  handlers:", "  handlers:"]])
+        # YAML 1.1 reads the key "on" as true.
+        prune, undo = load("docs/ci/github.yml")[True]["workflow_dispatch"]["inputs"]["command"]["options"][2:]
+        for command, status in (prune, 1), (undo, 0):
+            self.expect(command, service.job("manual", command=command) == 0 and service.lab.run(HOST, "test -e /etc/sudoers.d/old").returncode == status)
 
     def twins(self) -> None:
         self.service.repository.change("typo", [["site.yml", "/bin/sleep infinity", "/bin/sleep forever"], ["site.yml", "state: started", "state: restarted"]])

@@ -1,7 +1,7 @@
 # Prints what generated tasks change on a host, one fact a line. Both tools mark cron jobs with their names.
 # shellcheck shell=sh
 python3 - <<'E'
-import glob, grp, os, pwd, re, stat
+import bz2, glob, grp, gzip, io, lzma, os, pwd, re, stat, tarfile, zipfile
 
 def name(path):  # without the time of a backup
     path = re.sub(r"(?<=random-)\w+", "", path)
@@ -13,15 +13,25 @@ def owner(of, number):
     except KeyError:
         return number
 
+def members(path, content):  # of an archive, whose bytes depend on the program that packs
+    if content.startswith(b"PK"):
+        return sorted((each, zipfile.ZipFile(path).read(each)) for each in zipfile.ZipFile(path).namelist())
+    for start, format in (b"\x1f\x8b", gzip), (b"BZh", bz2), (b"\xfd7zXZ", lzma):
+        if content.startswith(start):
+            content = format.decompress(content)
+            return format.__name__, members(path, content) or content
+    if content[257:262] == b"ustar":
+        with tarfile.open(fileobj=io.BytesIO(content)) as tar:
+            return sorted((each.name, each.mode, each.linkname, tar.extractfile(each).read() if each.isfile() else b"") for each in tar)
+
 paths = ["/srv/gen", *glob.glob("/home/gu*"), *glob.glob("/etc/cron.d/gen*")]
 for path in [p for top in paths for p in [top, *glob.glob(top + "/**", recursive=True, include_hidden=True)] if "/.git" not in p]:
     found = os.lstat(path)
     link = os.readlink(path) if os.path.islink(path) else ""
     print(name(path), stat.filemode(found.st_mode), owner(pwd.getpwuid, found.st_uid), owner(grp.getgrgid, found.st_gid), link)
     if stat.S_ISREG(found.st_mode) and path != "/srv/gen/results":
-        content = open(path, "rb").read().replace(b"#Ansible: ", b"#plumb: ").replace(b"\t", b" ")
-        # Ansible begins new INI files with an empty line.
-        print(name(path), "contains", content.lstrip(b"\n") if "/new" in path else content)
+        content = open(path, "rb").read().replace(b"#Ansible: ", b"#plumb: ")
+        print(name(path), "contains", members(path, content) or re.sub(rb"(\$(?:apr1|5|6)\$)\S+", rb"\1RANDOM", content))
 E
 cat /srv/gen/results 2>/dev/null
 getfacl --absolute-names --recursive --skip-base /srv/gen 2>/dev/null | paste -sd ' ' | sed 's/  # file: /\nacl /g'
@@ -36,7 +46,7 @@ done
 iptables -S GEN | cat -n
 systemctl show --property=Id,ActiveState,UnitFileState 'gen*.service' 'gen*.timer' | paste -sd ' ' | sed 's/  /\n/g' | sort
 dpkg-query -Wf '${Package} ${Version} ${db:Status-Abbrev}\n'
-apt-mark showauto | sed 's/^/automatic /'
+awk '/^Package:/ {name = $2} /^Auto-Installed: 1/ {print "automatic", name}' /var/lib/apt/extended_states
 for checkout in /srv/gen/*/.git /srv/gen/*/*/.git; do
   checkout=${checkout%/.git}
   [ ! -e "$checkout" ] || git -C "$checkout" show --pretty="$checkout %H %D" -s

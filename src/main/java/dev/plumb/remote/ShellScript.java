@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code # title: TEXT}, as the first line, is sent as {@code # TEXT}: {@link
- *       Command#toString} shows it instead of the script.
+ *       Command#toString} shows it instead of the script. Such a script is sent without indentation.
  *   <li>{@code # include NAME} is replaced by that script, without its title. NAME is a file in the
  *       same directory or, if it contains a slash, in a package below {@code dev.plumb}: {@code
  *       remote/cleanup.sh}.
@@ -100,7 +100,8 @@ public final class ShellScript {
       } else if (line.startsWith(TITLE) && script.isEmpty()) {
         script.append("# ").append(line, TITLE.length(), line.length()).append('\n');
       } else if (!content.isEmpty() && !content.startsWith("#")) {
-        script.append(line).append('\n');
+        // Only a script with a title begins with a comment.
+        script.append(!script.isEmpty() && script.charAt(0) == '#' ? content : line).append('\n');
       }
     }
   }

@@ -44,8 +44,8 @@ class CheckPredictionsLabTest {
           "iptables: {chain: FORWARD, comment: TEXT, jump: ACCEPT}",
           "iptables: {chain: FORWARD, comment: TEXT, jump: ACCEPT, state: absent}");
 
-  static List<Integer> seeds() {
-    return Turn.select(IntStream.range(0, Integer.getInteger("plumb.playbooks", 10)).boxed());
+  static IntStream seeds() {
+    return IntStream.range(0, Integer.getInteger("plumb.playbooks", 10));
   }
 
   @ParameterizedTest

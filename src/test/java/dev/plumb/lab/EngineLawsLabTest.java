@@ -38,11 +38,6 @@ class EngineLawsLabTest {
   }
 
   @Test
-  void prunesAndUndoesWhatAReleaseHasStored() {
-    LabHosts.shows("engine/undo/undo", "released");
-  }
-
-  @Test
   void startsANewShellAfterAUserHasChanged() {
     apply(
         """

@@ -55,11 +55,11 @@ final class GeneratedTasks {
     return modules(CHOICES.keySet().stream());
   }
 
-  /** The modules of this {@link Turn}, or those of {@code -Dplumb.modules=A,B}. */
+  /** These modules, or those of {@code -Dplumb.modules=A,B}. */
   static Stream<String> modules(Stream<String> all) {
     String only = System.getProperty("plumb.modules", "");
     return only.isEmpty()
-        ? Turn.select(all).stream()
+        ? all
         : CHOICES.keySet().stream().filter(List.of(only.split(","))::contains);
   }
 

@@ -39,13 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GeneratedTasksLabTest {
 
   /** What changes a host in every run. */
-  private static final Pattern ALWAYS =
-      Pattern.compile(
-          " (command|shell|script|tempfile): |state:"
-              + " (restarted|reloaded|remounted|forcereinstall)|method: (POST|PUT|DELETE)");
-
-  /** Modules whose tasks declare different states of the same thing: only the last one lasts. */
-  private static final Set<String> CONTRADICTORY = Set.of("dpkg_selections", "pip", "timezone");
+  private static final Pattern ALWAYS = Pattern.compile("state: (restarted|reloaded)");
 
   private static final Outcome NOT_RUN = new Outcome("not run", "");
 
@@ -59,13 +53,19 @@ class GeneratedTasksLabTest {
     return GeneratedTasks.modules().filter(module -> !module.equals("systemd"));
   }
 
+  /** The suite {@code differential} checks and repeats the tasks of the other modules. */
+  static Stream<String> modulesOfWholeHosts() {
+    return GeneratedTasks.modules(
+        Stream.of("service", "iptables_chain", "dnf", "docker_container", "setup"));
+  }
+
   @AfterEach
   void restore() {
     GeneratedTasks.restore("node0");
   }
 
   @ParameterizedTest
-  @MethodSource("modules")
+  @MethodSource("modulesOfWholeHosts")
   void checkPredictsAndASecondRunIsInSync(String module, @TempDir Path folder) throws IOException {
     GeneratedTasks.prepare("node0", module);
     GeneratedTasks.linkFiles(folder);
@@ -75,8 +75,7 @@ class GeneratedTasksLabTest {
 
     Map<String, Outcome> check = GeneratedTasks.run("check", folder, "node0", tasks);
     Map<String, Outcome> first = GeneratedTasks.run("apply", folder, "node0", tasks);
-    String lasting = CONTRADICTORY.contains(module) ? tasks.lines().toList().getLast() : tasks;
-    Map<String, Outcome> second = GeneratedTasks.run("apply", folder, "node0", lasting);
+    Map<String, Outcome> second = GeneratedTasks.run("apply", folder, "node0", tasks);
 
     // Many failures only show when a task runs: a download, a validation.
     check

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -51,8 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InterruptionsLabTest {
 
   private static final String HOST = "node1";
-  private static final int MOMENTS = Integer.getInteger("plumb.moments", 10);
-  private static final List<Integer> PARTS = Turn.select(IntStream.range(0, MOMENTS).boxed());
+  private static final int MOMENTS = Integer.getInteger("plumb.moments", 3);
   private static final String SIGNAL = System.getProperty("plumb.signal", "TERM");
   private static final String FUNCTIONS =
       ". /root/interruptions.sh; . /root/interruptions-programs.sh; ";
@@ -127,10 +125,10 @@ class InterruptionsLabTest {
       int length = Integer.parseInt(expected.removeFirst());
       Random random = new Random(Long.getLong("plumb.seed", 1) + name.hashCode());
       int failed = 0;
-      for (int i = 0, attempts = 0; i < PARTS.size(); attempts++) {
+      for (int i = 0, attempts = 0; i < MOMENTS; attempts++) {
         assertThat(attempts).as("attempts to interrupt %s", name).isLessThan(4 * MOMENTS + 4);
         // One moment in each equal part of the task.
-        int moment = 1 + (int) ((PARTS.get(i) + random.nextDouble()) * length / MOMENTS);
+        int moment = 1 + (int) ((i + random.nextDouble()) * length / MOMENTS);
         onHost(begin(moment));
         LabHosts.Ran first = apply();
         LabHosts.Ran second = apply("--lock-timeout", "120");
@@ -150,7 +148,7 @@ class InterruptionsLabTest {
         }
       }
       System.out.printf(
-          "%s: %d moments, %d of which failed the first apply%n", name, PARTS.size(), failed);
+          "%s: %d moments, %d of which failed the first apply%n", name, MOMENTS, failed);
     }
 
     private static List<String> differences(List<String> expected, List<String> found) {

@@ -231,11 +231,6 @@ public final class LabHosts {
     return lab("ssh", host, line);
   }
 
-  /** Runs parts of an acceptance script in {@code lab/}; all of them must succeed. */
-  static void shows(String script, String... names) {
-    run(process(Path.of("system-tests", script), names)).endedWith(0);
-  }
-
   /** Runs a line of shell that must succeed, and returns its output. */
   static String output(String host, String line) {
     return on(host, line).endedWith(0).out().strip();

@@ -18,16 +18,15 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Compares the compiled lab tests with what the gate and the shares select. */
+/** Compares the compiled lab tests with what the gate and the system tests select. */
 @Tag("process")
 class LabSelectionTest {
 
   @Test
   void givesEachLabTestOneRun() throws IOException {
     List<String> selected = new ArrayList<>();
-    for (String share : List.of("1/3", "2/3", "3/3")) {
-      ProcessBuilder list = new ProcessBuilder("system-tests/java", "--lab", share, "--list");
-      selected.addAll(LabHosts.run(list).endedWith(0).out().lines().toList());
+    for (String names : matches("system-tests/suites.toml", "java --lab ([\\w\\s]+)")) {
+      Stream.of(names.split("\\s+")).forEach(name -> selected.add(name + "LabTest"));
     }
     for (String script : List.of(".ci/run", "src/build/verify")) {
       selected.addAll(matches(script, "-Dit\\.test=(\\w+)"));
@@ -44,7 +43,7 @@ class LabSelectionTest {
         .contains(FirewallLabTest.class)
         .allMatch(type -> type.getName().endsWith("LabTest"));
     assertThat(selected)
-        .as("the classes that a share or a stage of the gate names")
+        .as("the classes that a job or a stage of the gate names")
         .doesNotHaveDuplicates()
         .containsAll(
             classes.stream()

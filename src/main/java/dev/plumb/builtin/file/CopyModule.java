@@ -228,6 +228,15 @@ public final class CopyModule
         : spec.dest().path();
   }
 
+  /** Returns whether src ends with a slash, so that dest gets no entry of its name. */
+  private static boolean copiesContents(CopySpec spec) {
+    return switch (spec.src().orElse(null)) {
+      case FileSource.Folder folder -> folder.contents();
+      case FileSource.OnHost(RemotePath _, boolean contents) -> contents;
+      case null, default -> false;
+    };
+  }
+
   private static Optional<FilePlacement.ContentSource> contentSource(
       CopySpec spec, CopyFound found) {
     Optional<Content> sent =
@@ -262,7 +271,7 @@ public final class CopyModule
 
   @Override
   public Map<String, Value> result(CopySpec spec, CopyFound found, List<Exec> ran) {
-    RemotePath path = path(spec, found);
+    RemotePath path = copiesContents(spec) ? spec.dest().path() : path(spec, found);
     TargetFile spot =
         path.equals(spec.dest().path()) ? found.at() : found.inside().orElse(found.at());
     Map<String, Value> result = spot.entry().result(path);

@@ -1,66 +1,12 @@
-#!/bin/bash
-# The owner's procedure from top to bottom, with the inventory of plumb init. The VLAN is in hosts/links, and Weave in the script weave.
+# shellcheck shell=bash
+# The parts of the script project about the steps of the owner's procedure. The VLAN is in hosts/links, and Weave in the script weave.
 #
-#   up       one plumb up on new hosts; each step has its effect, and a check is clean
 #   broken   each step is broken by hand: one check names all, and one apply repairs them
 #   states   status and check see lost backups, a paused service, a mesh that is off and a second provider, unless they are declared
 #   dormant  a check names faults that show only later, and an apply repairs those that nobody can have chosen
 #   restart  a plan announces the end of the kernels, and its restarts of dockerd are no crashes
 #   opened   the last rule can be taken back, and a user's own rule stays
-#   removed  a teardown leaves nothing of root's commands
-#
-# usage: system-tests/cluster/procedure [--name LAB] [PART...]
-# shellcheck disable=SC2317,SC2329 # the functions are called by name
-set -uo pipefail
-
-here=$(dirname "$(readlink -f "$0")")/..
-readonly here on_own_hosts=(up) all=(up broken states dormant restart opened removed)
-# shellcheck source=../lib/accept.sh
-source "$here/lib/accept.sh"
-# shellcheck source=../lib/stack.sh
-source "$here/lib/stack.sh"
-# shellcheck source=../lib/notebook.sh
-source "$here/lib/notebook.sh"
-layer=procedure base_url=/work
-readonly mac=ac:bc:32:d2:6d:b3 backups=/var/backups/plumb-cluster/generations
-export PLUMB_WARM=no
-
-# The namespaces are the strangers whose packets the filters meet.
-make_procedure() {
-  reset_lab
-  "$plumb" init --cluster "$dir/project" --linked >/dev/null && cd "$dir/project" || exit 1
-  edit_inventory
-  cat >>inventory/hosts.yml <<YAML
-    calico_node_options: {as: 64513}
-    jupyter_base_url: $base_url
-    firewall_refuse: [10.20.0.2]
-    firewall_no_ping: [10.20.0.3]
-    firewall_drop_macs: ["$mac"]
-    firewall_http_only: \${inventory_hostname == "node2"}
-    links_bridge: br0
-    links_bridge_addresses: [10.20.0.1/24]
-    links_namespaces: [{name: refused, address: 10.20.0.2/24}, {name: mute, address: 10.20.0.3/24}, {name: other, address: 10.20.0.4/24}]
-YAML
-  plumb_ends 2 up -C --diff
-  names '10.20.0.2/32 -j REJECT'
-  plumb_ends 0 up
-}
-
-procedure_is_ready() {
-  each_host serves_page && env -C "$dir/project" "$plumb" status
-}
-
-up() {
-  make_layer procedure is_complete
-}
-
-is_complete() {
-  names "^ +https://$(address_of node2):8888$base_url$"
-  names 'stand-ins in place of Calico and Mesos'
-  check "it prints no warning" lacks '^Warning'
-  has_effects
-  plumb_ends 0 up -C
-}
+# shellcheck disable=SC2154 # the suite and its libraries share the variables
 
 has_effects() {
   check "1: etcd has three members" each_host logged_in 'etcdctl member list | grep -c ", started," | grep -x 3'
@@ -100,7 +46,7 @@ set_mac() {
 }
 
 broken() {
-  cd "$dir/project" || return
+  enter
   logged_in node0 'calicoctl delete ipPool 192.0.2.0/24 && docker rm --force calico-node && docker rmi --force ssh && iptables -F plumb-bridge' >/dev/null
   check "without its rule, the bridge carries nothing" fails on node0 ip netns exec mute ping -c 1 -w 3 10.20.0.2
   on node1 'systemctl stop etcd mesos-master && iptables -F plumb-INPUT && ip link delete br0'
@@ -114,19 +60,19 @@ broken() {
   done
   plumb_ends 0 up
   has_effects
-  plumb_ends 0 up -C
+  is_whole
 }
 
 states() {
-  cd "$dir/project" || return
+  enter
   local declared='{backup_moved_away: true, cluster_paused_services: [ssh-node1], calico_mesh: false, network_provider_exclusive: false}'
-  on node0 "rm $backups/*.gpg && docker run --detach --name weave --network none ssh sleep 1d" >/dev/null
+  on node0 "rm $generations/*.gpg && docker run --detach --name weave --network none ssh sleep 1d" >/dev/null
   logged_in node1 'docker ps -qf ancestor=ssh | xargs docker pause && calicoctl config set nodeToNodeMesh off' >/dev/null
-  on node2 "touch $backups/newest"
+  on node2 "touch $generations/newest"
   plumb_ends 0 status -e "$declared"
   plumb_ends 0 check playbooks/{stack,calico,jupyter,verify}.yml -e "$declared"
 
-  on node2 "truncate -s 1000 $backups/newest"
+  on node2 "truncate -s 1000 $generations/newest"
   plumb_ends 2 status
   names 'node0: the last backup, .* is missing'
   names 'node2: the last backup, .* is damaged'
@@ -147,7 +93,7 @@ states() {
 }
 
 dormant() {
-  cd "$dir/project" || return
+  enter
   local drop_ins=/etc/systemd/system/plumb-backup.timer.d
   on node0 'ln -sf /dev/null /etc/systemd/system/etcd.service && systemctl daemon-reload && rm /usr/share/java/slf4j-api.jar'
   on node1 "mkdir $drop_ins && printf '[Timer]\nOnCalendar=\nOnCalendar=yearly\n' >$drop_ins/rare.conf"
@@ -172,7 +118,7 @@ dormant() {
 }
 
 restart() {
-  cd "$dir/project" || return
+  enter
   echo '    docker_settings: {userland-proxy: false}' >>inventory/hosts.yml
   plumb_ends 2 plan site.yml -o "$dir/plan"
   names "The apply ends the notebook's kernels, because dockerd restarts"
@@ -183,10 +129,11 @@ restart() {
   check "the scheduler has seen tasks end" on node0 "journalctl -u mesos-scheduler --since @$began | grep -E 'TASK_(FAILED|FINISHED|KILLED)'"
   plumb_ends 0 status
   check "none of them is a crash" fails grep -vxFf "$dir/crashes" <(grep 'in the last hour' "$dir/out")
+  leaves_hosts_spent
 }
 
 opened() {
-  cd "$dir/project" || return
+  enter
   grep -vE '^ +firewall_(refuse|no_ping|drop_macs|http_only)' inventory/hosts.yml >"$dir/open.yml"
   plumb_ends 0 up -i "$dir/open.yml"
   check "no rule is left" same "$(answers node2 refused)" 'ping 80 81'
@@ -195,14 +142,3 @@ opened() {
   plumb_ends 0 up -C -i "$dir/open.yml" --limit node1
   leaves_hosts_spent
 }
-
-removed() {
-  cd "$dir/project" || return
-  plumb_ends 0 apply playbooks/teardown.yml -e teardown=yes
-  check "root has neither command" each_host logged_in '! command -v etcdctl calicoctl && ! env | grep plumb-login && ! test -e /usr/local/lib/plumb-login'
-  check "the owner's filters and links stay" same "$(answers node1 mute)" '80 81'
-  leaves_hosts_spent
-}
-
-main "$@"
-exit

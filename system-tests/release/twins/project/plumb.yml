@@ -1,2 +1,0 @@
-project: sensors
-ansible: true

@@ -1,2 +1,0 @@
-- name: Restart dnsmasq
-  service: {name: dnsmasq, state: restarted}

@@ -1,2 +1,0 @@
-- name: Restart lighttpd
-  service: {name: lighttpd, state: restarted}

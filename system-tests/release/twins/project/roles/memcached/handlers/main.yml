@@ -1,2 +1,0 @@
-- name: Restart memcached
-  service: {name: memcached, state: restarted}

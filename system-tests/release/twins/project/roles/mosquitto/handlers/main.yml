@@ -1,2 +1,0 @@
-- name: Restart mosquitto
-  service: {name: mosquitto, state: restarted}

@@ -1,2 +1,0 @@
-- name: Restart the portal
-  service: {name: supervisor, state: restarted}

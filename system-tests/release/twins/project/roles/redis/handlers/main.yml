@@ -1,2 +1,0 @@
-- name: Restart redis
-  service: {name: redis-server, state: restarted}

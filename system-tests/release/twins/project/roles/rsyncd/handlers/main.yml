@@ -1,2 +1,0 @@
-- name: Restart rsyncd
-  service: {name: rsync, state: restarted}

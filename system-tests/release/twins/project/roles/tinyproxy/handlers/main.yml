@@ -1,2 +1,0 @@
-- name: Restart tinyproxy
-  service: {name: tinyproxy, state: restarted}

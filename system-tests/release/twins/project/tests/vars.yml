@@ -1,1 +1,0 @@
-vault_redis_password: only-on-twins
