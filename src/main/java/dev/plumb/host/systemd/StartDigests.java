@@ -23,8 +23,8 @@ public record StartDigests(BigDecimal written, Set<String> unchanged) {
       sha256sum -c -- "$1" || true
       """;
 
-  /** The time of a file lags behind systemd's clock by up to a tick of the kernel. */
-  private static final BigDecimal TICK = new BigDecimal("0.02");
+  /** systemd notes the time of a start after its first command, which a busy host runs first. */
+  private static final BigDecimal HEAD_START_SECONDS = BigDecimal.valueOf(5);
 
   /** A file that cannot be compared is not among the unchanged ones, so its time decides. */
   public static Probe<StartDigests> probe(UnitName unit) {
@@ -47,10 +47,9 @@ public record StartDigests(BigDecimal written, Set<String> unchanged) {
             .collect(Collectors.toUnmodifiableSet()));
   }
 
-  /**
-   * Returns whether the file is as the unit read it at that time. Earlier digests prove nothing.
-   */
-  public boolean isSameAsAt(BigDecimal read, RemotePath file) {
-    return written.add(TICK).compareTo(read) >= 0 && unchanged.contains(file.value());
+  /** Returns whether the file is as at that start. The digests of an earlier one prove nothing. */
+  public boolean isSameAsAt(BigDecimal start, RemotePath file) {
+    return written.add(HEAD_START_SECONDS).compareTo(start) >= 0
+        && unchanged.contains(file.value());
   }
 }
