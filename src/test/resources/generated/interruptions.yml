@@ -287,7 +287,7 @@ etcd_member changed:
   given: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://${ansible_host}:12380', client_urls: 'http://${ansible_host}:12379', data_dir: /srv/given/etcd/cut, allow_single: true, token: old}"
   task: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://${ansible_host}:12380', client_urls: 'http://${ansible_host}:12379', data_dir: /srv/given/etcd/cut, allow_single: true, token: new}"
   moments: processes
-  before: restore_given /etc/etcd/cut.env /etc/systemd/system/cut.service; systemctl daemon-reload; systemctl restart cut
+  before: restore_given /etc/etcd/cut.env /etc/systemd/system/cut.service; rm -rf /var/lib/plumb/daemons; systemctl daemon-reload; systemctl restart cut
   state: etcd_state
   after: remove_unit cut; rm -rf /etc/etcd /srv/given/etcd/*
 etcd_member that systemd takes for enabled:

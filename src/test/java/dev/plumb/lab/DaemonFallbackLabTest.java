@@ -119,6 +119,27 @@ class DaemonFallbackLabTest {
     assertThat(takesBack(before, BAD)).contains("no such value: 42");
   }
 
+  @Tag("long")
+  @Test
+  void leavesADaemonAloneIfTheRunEndsBeforeItsFirstChange() {
+    apply().endedWith(0);
+    String process = output("node1", PROCESS);
+    output(
+        "node1",
+        """
+        install /dev/stdin /usr/local/bin/date <<'END'
+        #!/bin/sh
+        [ "$1" != -d ] || { rm "$0"; kill -KILL 0; }
+        exec /bin/date "$@"
+        END""");
+
+    assertThat(apply("{setting: ': second'}").endedWith(3).out())
+        .contains("keep the files of sample.service")
+        .doesNotContain("Daemon failed");
+    assertThat(output("node1", PROCESS)).isEqualTo(process);
+    apply("{setting: ': second'}").endedWith(0);
+  }
+
   /** node1 runs with the new files when plumb looks, so only node2 is due for a restart. */
   @Tag("long")
   @Test

@@ -221,7 +221,9 @@ final class DaemonFallback<S extends Record, T> {
   /** Restores the files where the task has failed, and adds what happened to the outcomes. */
   Map<HostName, Outcome> takeBack(Map<HostName, Outcome> ended) {
     Map<HostName, Outcome> outcomes = new LinkedHashMap<>(ended);
-    unconfirmed.keySet().removeIf(host -> !hasFailed(ended.get(host)));
+    unconfirmed
+        .keySet()
+        .removeIf(host -> !hasFailed(ended.get(host)) || hasFailedToKeep(host, ended.get(host)));
     if (unconfirmed.isEmpty()) {
       return outcomes;
     }
@@ -242,6 +244,15 @@ final class DaemonFallback<S extends Record, T> {
       }
     }
     return outcomes;
+  }
+
+  /** That step is the first, so the daemon is as it was, and its copy may be outdated. */
+  private boolean hasFailedToKeep(HostName host, @Nullable Outcome outcome) {
+    String step = KEEP.command(daemon(host).unit()).toString();
+    return Optional.ofNullable(outcome)
+        .flatMap(Outcome::problem)
+        .filter(problem -> StepFailure.withoutCompletedSteps(problem.detail()).contains(step))
+        .isPresent();
   }
 
   private static boolean hasFailed(@Nullable Outcome outcome) {

@@ -233,6 +233,20 @@ class CopyModuleTest {
     }
 
     @Test
+    void returnsTheDirectoryThatGetsTheContents() throws IOException {
+      copy.withFolder(new FileTree("tree", List.of(new FileTree.Entry.Folder("sub"))));
+      Path two = Files.createDirectory(folder.resolve("two"));
+
+      for (String source : List.of("tree/", "DIR/two/sub/, remote_src: true")) {
+        assertThat(
+                LocalModuleRunner.in(folder)
+                    .apply(copy, yaml("{dest: DIR/two, src: " + source + "}"))
+                    .get("dest"))
+            .hasToString(two.toString());
+      }
+    }
+
+    @Test
     void copiesADirectoryWithEverythingInIt() throws IOException {
       copy.withFolder(
           new FileTree(

@@ -12,6 +12,7 @@ differences:
   - "`remove` is refused if it would delete files that are not packed."
   - The task fails if none of its paths exists.
   - "A `path` that is a symbolic link to a directory is refused; a link that a wildcard matches is packed as a link. `format: zip` refuses special files and names with line breaks."
+  - "A packed directory is a member itself, and its name begins the names of the others. Ansible leaves that name out for a `path` that ends with a slash."
   - It packs again if the archive would have other bytes, for example after a change of an owner.
   - "`archived` also lists the directories of a zip file."
 examples: |
