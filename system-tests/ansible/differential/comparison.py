@@ -9,8 +9,8 @@ from typing import NamedTuple
 import diffs  # type: ignore
 from runs import Runs
 
-# Files outside of the cases that always differ, or that the state shows. Backups such as passwd- have the state before the last command.
-IGNORED = r"\./(etc/(passwd|group|g?shadow)- |srv/gen|etc/cron\.d/gen|var/spool/cron|tmp|root( |/\.)|var |var/lib( |/plumb)|var/tmp|run|work)"
+# Files outside of the cases that always differ, or that the state shows.
+IGNORED = r"\./(etc/(passwd|group|g?shadow|sub[ug]id)-? |var/lib/(dpkg/(status|info)|apt/extended)|srv/gen|etc/cron\.d/gen|var/spool/cron|tmp|root( |/\.)|var |var/lib( |/plumb)|var/tmp|run|work)"
 FILE = re.compile(r"(/.*?) ([-dlp][-rwxsStT]{9} .*?) ?")
 WRITES = "a check writes"
 
@@ -38,7 +38,7 @@ class Comparison:
         return [Difference(case, *(self._general(case, text) for text in texts)) for case, *texts in [*self._statuses(), *self._results(), *facts, *lines]]
 
     def _general(self, case: int, text: str) -> str:
-        return re.sub(rf"(?<![\d.]){case}(?!\d)", "NN", text.replace(self.cases[case].directory, "HERE")) if case else text
+        return re.sub(rf"([0-9a-f]{{40}})|(?<![\d.]){case}(?!\d)", lambda found: found[1] or "NN", text.replace(self.cases[case].directory, "HERE")) if case else text
 
     def _has_failed(self, case: int) -> bool:
         return ":" in self.first.get(case, "")
@@ -61,12 +61,11 @@ class Comparison:
             # A failed task returns little, and not the same.
             for key in case.results if ":" not in self.ansible[number] and not self._has_failed(number) else []:
                 prefix = f"{number} returns {key} "
-                theirs, ours = (next((json.dumps(json.loads(fact.removeprefix(prefix)), ensure_ascii=False, sort_keys=True) for fact in state if fact.startswith(prefix)), "missing")
-                                for state in states)
+                theirs, ours = (next((json.loads(fact.removeprefix(prefix)) for fact in state if fact.startswith(prefix)), "missing") for state in states)
                 repeats_status = key.endswith((".changed", ".skipped")) and self.ansible[number] != self.first[number]
                 # "-" stands for a value that Ansible does not return.
-                if theirs not in (ours, '"-"') and not repeats_status:
-                    yield Difference(number, key.replace(f"r{number}", "r"), theirs, ours)
+                if theirs not in (ours, "-") and not repeats_status:
+                    yield Difference(number, key.replace(f"r{number}", "r"), *(json.dumps(each, ensure_ascii=False, sort_keys=True) for each in (theirs, ours)))
 
     def _facts(self) -> Iterator[Difference]:
         before, checked, ours, again = (self.runs.state(self.form, run) for run in ("0", "check", "1", "2"))

@@ -287,6 +287,7 @@ add_host:
   - [{}, {groups: gNN}, {groups: [gNN, g2]}, {groups: 'gNN,g2'}, {group: gNN}, {groupname: 'gNN'}]
   - [{}, {v: 1}, {ansible_host: 127.0.0.1}, {v: {a: b}}]
   result: [groups.gNN, "hostvars['hNN'].v", "hostvars['hNN'].ansible_host"]
+  always: .
 
 find:
   arguments:
@@ -349,6 +350,7 @@ mount:
   - backup: [~, ~, ~, ~, true]
   - fstab: [~, ~, ~, HERE/fstab]
   result: [r.changed, r.name, r.opts, r.fstab]
+  always: remounted
 
 sysctl:
   plain: true
@@ -458,6 +460,7 @@ group_by:
   - key: [gNN, 'g NN-x', "g{{ inventory_hostname }}NN", 'NN', éNN, g.NN, "{{ none_such }}"]
   - parents: [~, ~, pNN, [pNN, qNN]]
   result: [groups.gNN, groups.pNN, "groups['g-NN-x']", "groups['éNN']", "groups['NN']", "groups['g.NN']", groups.gtesthostNN]
+  always: .
 
 script:
   plain: true

@@ -109,5 +109,7 @@ class Runs:
     def state(self, tool: str, run: str) -> set[str]:
         """Each file is one fact, with its content, and does not appear again behind a link."""
         text = self.read(f"{tool}.{run}.state").replace(f"{self.results}/{tool}", "PLAYBOOK")
+        # Ansible's answers are kept for days.
+        text = re.sub(r"(?m)^(shadow [^:]*:[^:]*:)\d+", r"\1DAY", text)
         links = tuple(f"{path}/" for path in re.findall(r"(?m)^(/.*) lrwxrwxrwx ", text))
         return {fact for fact in re.sub(r" \n/.* contains ", " ", text).split("\n") if not fact.startswith(links)}

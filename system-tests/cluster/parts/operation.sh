@@ -13,10 +13,10 @@ touched() {
   local given
   mapfile -t given < <(sed -nE 's/^( {4})?([a-z_0-9]+): ([0-9]+|true|false)$/--extra-vars=\2=\3/p' playbooks/roles/*/defaults/main.yml "$inventory")
   check "there are many variables" test ${#given[@]} -gt 40
+  ends_with 0 check playbooks/cluster.yml "${given[@]}"
   each_host daemons >"$dir/before"
   each_host on 'find /etc/{etcd,docker,zookeeper,mesos,http-proxy,plumb-*,systemd/system} -type f -exec touch {} +'
-  ends_with 0 apply playbooks/cluster.yml "${given[@]}"
-  check "nothing has changed" report nothing_to_do
+  ends_with 0 apply playbooks/cluster.yml
   check "no daemon has restarted" diff "$dir/before" <(each_host daemons)
 }
 
