@@ -120,3 +120,9 @@ pam_limits:
 git_config:
 - {task: {value: [null, ''], state: null}, status: ['failed: *value*', ok], reason: a task without a value reads the setting}
 - {task: {value: RAW true}, only: converted, file HERE/config: *boolean, reason: a boolean is written as true}
+timezone:
+- {task: {name: UTC}, status: ['failed: *still not desired state*', changed], reason: Ansible fails because UTC is a link to Etc/UTC}
+xml:
+- {task: {value: 2}, status: ['failed: *must be bytes or unicode*', changed], file HERE/doc: ['*"1.0" encoding="UTF-8"?>\n<a x="1">*\n''', '*\''1.0\'' encoding=\''UTF-8\''?>\n<a x="2">*'''], reason: a number is a string; Ansible ends with a stack trace}
+capabilities:
+- {task: {capability: nonsense}, status: [ok, 'failed: *must have a "capability" such as*'], reason: a name that is no capability is an error}
