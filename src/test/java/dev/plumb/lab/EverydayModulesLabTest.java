@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Modules for files, users, databases, keys and archives with the real programs of a new host. */
 @OnTheLab
@@ -36,17 +34,16 @@ class EverydayModulesLabTest {
 
   @TempDir Path folder;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"12", "13"})
-  void areInSyncAfterAnApplyOnDebian(String release) throws IOException {
-    try (SeparateHost host = new SeparateHost(release)) {
+  @Test
+  void areInSyncAfterAnApplyOnDebian12() throws IOException {
+    try (SeparateHost host = new SeparateHost("12")) {
       installPrograms(host);
       converges(host);
     }
   }
 
   @Test
-  void areInSyncAfterAnApplyWithUutilsAndSudoRs() throws IOException {
+  void areInSyncAfterAnApplyOnDebian13WithUutilsAndSudoRs() throws IOException {
     try (SeparateHost host = new SeparateHost("13")) {
       installPrograms(host);
       host.output(RUST_PROGRAMS);

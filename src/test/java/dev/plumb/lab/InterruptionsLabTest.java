@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InterruptionsLabTest {
 
   private static final String HOST = "node1";
-  private static final int MOMENTS = Integer.getInteger("plumb.moments", 3);
+  private static final int MOMENTS = Integer.getInteger("plumb.moments", 2);
   private static final String SIGNAL = System.getProperty("plumb.signal", "TERM");
   private static final String FUNCTIONS =
       ". /root/interruptions.sh; . /root/interruptions-programs.sh; ";

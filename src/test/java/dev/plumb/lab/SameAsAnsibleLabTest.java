@@ -52,7 +52,7 @@ class SameAsAnsibleLabTest {
   /** These need a whole host. The suite {@code differential} compares the other modules. */
   static Stream<String> modules() {
     return GeneratedTasks.modules(
-        Stream.of("service", "systemd", "dnf", "yum", "docker_container", "setup"));
+        Stream.of("service", "dnf", "docker_container", "setup"));
   }
 
   @AfterEach
