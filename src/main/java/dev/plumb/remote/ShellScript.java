@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code # title: TEXT}, as the first line, is sent as {@code # TEXT}: {@link
- *       Command#toString} shows it instead of the script. Such a script is sent without indentation.
+ *       Command#toString} shows it instead of the script. Such a script is sent without
+ *       indentation.
  *   <li>{@code # include NAME} is replaced by that script, without its title. NAME is a file in the
  *       same directory or, if it contains a slash, in a package below {@code dev.plumb}: {@code
  *       remote/cleanup.sh}.

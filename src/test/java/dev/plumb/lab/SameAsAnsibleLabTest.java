@@ -51,8 +51,7 @@ class SameAsAnsibleLabTest {
 
   /** These need a whole host. The suite {@code differential} compares the other modules. */
   static Stream<String> modules() {
-    return GeneratedTasks.modules(
-        Stream.of("service", "dnf", "docker_container", "setup"));
+    return GeneratedTasks.modules(Stream.of("service", "dnf", "docker_container", "setup"));
   }
 
   @AfterEach

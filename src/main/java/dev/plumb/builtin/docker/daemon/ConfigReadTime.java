@@ -57,7 +57,10 @@ final class ConfigReadTime {
                     .flatMap(Optional::stream)
                     .max(Comparator.naturalOrder())
                     .filter(
-                        read -> read.compareTo(changed.get()) > 0 || (start.equals(Optional.of(read)) && digests.isSameAsAt(read, file)))
+                        read ->
+                            read.compareTo(changed.get()) > 0
+                                || (start.equals(Optional.of(read))
+                                    && digests.isSameAsAt(read, file)))
                     .isPresent());
   }
 }
