@@ -465,7 +465,8 @@ class ServiceModuleTest {
       "100.1, /etc/a: OK, false",
       "100.1, /etc/a: FAILED, true",
       "100.1, /etc/b: OK, true",
-      "99.0, /etc/a: OK, true"
+      "99.0, /etc/a: OK, false",
+      "90.0, /etc/a: OK, true"
     })
     void ignoresANewerFileWithTheDigestOfThisStart(String written, String line, boolean restarts) {
       assertThat(compared("200.0", "100000000", written + "\n" + line + "\n"))
