@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A shell script that is a resource in the package of its class.
  *
  * <p>Empty lines and lines that begin with {@code #} are not sent to hosts, even those within a
- * quoted string or a here-document. Three kinds of comment have a meaning:
+ * quoted string or a here-document. Two kinds of comment have a meaning:
  *
  * <ul>
  *   <li>{@code # title: TEXT}, as the first line, is sent as {@code # TEXT}: {@link
@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code # include NAME} is replaced by that script, without its title. NAME is a file in the
  *       same directory or, if it contains a slash, in a package below {@code dev.plumb}: {@code
  *       remote/cleanup.sh}.
- *   <li>{@code # send without indentation} shortens a long script that each run sends. Do not add
- *       it to the script of a step: saved plans have a digest of that text.
  * </ul>
  *
  * <p>A part that Java code puts after another script names it in a comment {@code # runs after
@@ -33,7 +31,13 @@ public final class ShellScript {
 
   private static final String TITLE = "# title: ";
   private static final String INCLUDE = "# include ";
-  private static final String UNINDENTED = "# send without indentation";
+
+  /**
+   * Each run sends the scripts of these packages, so they lose their indentation. Those of steps
+   * keep it, because saved plans have a digest of their text.
+   */
+  private static final List<String> UNINDENTED =
+      List.of("dev/plumb/transport/", "dev/plumb/engine/drift/", "dev/plumb/module/outage/");
 
   private final Class<?> owner;
   private final String path;
@@ -71,7 +75,11 @@ public final class ShellScript {
     String assembled = text;
     if (assembled == null) {
       StringBuilder script = new StringBuilder();
-      append(script, owner, path, true);
+      boolean indents = true;
+      for (String directory : UNINDENTED) {
+        indents &= !path.startsWith(directory);
+      }
+      append(script, owner, path, indents);
       assembled = script.toString();
       for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
         if (!assembled.contains(placeholder.getKey())) {
@@ -91,23 +99,19 @@ public final class ShellScript {
   }
 
   private static void append(StringBuilder script, Class<?> owner, String path, boolean indents) {
-    boolean keepsIndentation = indents;
     for (String line : read(owner, path).split("\n")) {
       String content = line.stripLeading();
       if (content.startsWith(INCLUDE)) {
         String name = content.substring(INCLUDE.length());
         if (name.contains("/")) {
-          append(script, ShellScript.class, "dev/plumb/" + name, keepsIndentation);
+          append(script, ShellScript.class, "dev/plumb/" + name, indents);
         } else {
-          append(
-              script, owner, path.substring(0, path.lastIndexOf('/') + 1) + name, keepsIndentation);
+          append(script, owner, path.substring(0, path.lastIndexOf('/') + 1) + name, indents);
         }
-      } else if (line.equals(UNINDENTED)) {
-        keepsIndentation = false;
       } else if (line.startsWith(TITLE) && script.isEmpty()) {
         script.append("# ").append(line, TITLE.length(), line.length()).append('\n');
       } else if (!content.isEmpty() && !content.startsWith("#")) {
-        script.append(keepsIndentation ? line : content).append('\n');
+        script.append(indents ? line : content).append('\n');
       }
     }
   }

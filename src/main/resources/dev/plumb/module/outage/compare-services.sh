@@ -1,5 +1,4 @@
 # title: compare the services
-# send without indentation
 # As list-services.sh, but first gives services that were just started the time to die.
 # Arguments: the time of the first list, the running containers of that list, and its running units.
 # include services.sh

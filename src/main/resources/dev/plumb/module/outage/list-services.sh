@@ -1,5 +1,4 @@
 # title: list the services
-# send without indentation
 # Prints what ServiceList reads, and never fails.
 # Arguments: the units to describe even if they do not run.
 # include services.sh
