@@ -15,7 +15,8 @@ def next_job(waiting: Sequence[Job], running: Iterable[Job]) -> Job | None:
     for job in waiting:
         chains[job.lab or job.name] += job.minutes
     taken = {job.lab for job in running} - {""}
-    return max((job for job in waiting if job.lab not in taken), key=lambda job: chains[job.lab or job.name], default=None)
+    ready = [job for job in waiting if job.lab not in taken]
+    return max(ready, key=lambda job: chains[job.lab or job.name]) if ready else None
 
 
 def minutes_of(jobs: Sequence[Job]) -> int:

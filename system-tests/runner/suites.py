@@ -3,8 +3,9 @@
 import re
 import shlex
 from dataclasses import dataclass
-from itertools import dropwhile
+from itertools import takewhile
 from pathlib import Path
+from typing import Any
 
 import tomllib
 
@@ -47,13 +48,16 @@ class Suites:
             if wrong := [key for key in {"about": None} | entry if type(entry.get(key)) is not TYPES.get(key)]:
                 raise BadInput(f"{FILE}: The key {wrong[0]} of [{suite}] is unknown, missing or of the wrong type. The head of the file describes the keys.")
             self.about[suite] = entry["about"]
-            for group, name, value in ((group, *job) for group in GROUPS for job in entry.get(group, {}).items()):
-                match value:
-                    case [int(minutes), str(line)] if minutes > 0 and (command := list(dropwhile(lambda word: "=" in word, shlex.split(line)))):
-                        settings = dict(word.partition("=")[::2] for word in shlex.split(line)[:-len(command)])
-                        self.jobs.append(Job(suite, f"{suite}.{name}", group, minutes, entry.get("needs", []), entry.get("lab", ""), settings, self.file.parent / command[0], command[1:]))
-                    case _:
-                        raise BadInput(f'{FILE}: The job {suite}.{name} must be [MINUTES, "SCRIPT ARGUMENT..."], with at least one minute.')
+            self.jobs += [self._job(suite, group, name, entry) for group in GROUPS for name in entry.get(group, {})]
+
+    def _job(self, suite: str, group: str, name: str, entry: dict[str, Any]) -> Job:
+        value = entry[group][name]
+        words = shlex.split(value[1]) if isinstance(value, list) and list(map(type, value)) == [int, str] and value[0] > 0 else []
+        settings = dict(word.partition("=")[::2] for word in takewhile(lambda word: "=" in word, words))
+        if len(words) == len(settings):
+            raise BadInput(f'{FILE}: The job {suite}.{name} must be [MINUTES, "SCRIPT ARGUMENT..."], with at least one minute.')
+        script, *arguments = words[len(settings):]
+        return Job(suite, f"{suite}.{name}", group, value[0], entry.get("needs", []), entry.get("lab", ""), settings, self.file.parent / script, arguments)
 
     def of_group(self, group: str) -> list[Job]:
         return [job for job in self.jobs if job.group == group]
