@@ -1,4 +1,4 @@
-# The intended differences from Ansible, which the modules' pages name too. An entry that the usual seed does not use fails the suite.
+# The intended differences from Ansible. An entry that the usual seed does not use fails the suite.
 #
 # task    arguments that the task has in modules.yml; a list has alternatives, and null stands for an omitted one
 # only    unchanged (Ansible content) or converted (plumb's own language), if the other one is as Ansible
