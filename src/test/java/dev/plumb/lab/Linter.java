@@ -37,7 +37,7 @@ final class Linter {
           "templates");
 
   private static final String MYPY_PATH =
-      "lab/stand-ins/lib:system-tests/lib:system-tests/projects:system-tests/engine/laws";
+      "lab/stand-ins/lib:system-tests/lib:bench/projects:system-tests/engine/laws";
 
   private Linter() {}
 

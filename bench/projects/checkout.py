@@ -19,7 +19,7 @@ class BadList(Exception):
 
 @dataclass(frozen=True)
 class Project:
-    """An entry of a list. README.md explains the fields."""
+    """An entry of a list. lives.md explains the fields."""
 
     name: str
     playbook: str
@@ -97,7 +97,7 @@ def read_list(file: Path) -> list[Project]:
     try:
         return [Project(name, **entry) for name, entry in tomllib.loads(file.read_text()).items()]
     except (OSError, TypeError, tomllib.TOMLDecodeError) as error:
-        raise BadList(f"{file} is no list of projects (see README.md): {error}") from error
+        raise BadList(f"{file} is no list of projects (see lives.md): {error}") from error
 
 
 def texts(top: Path) -> dict[Path, str]:

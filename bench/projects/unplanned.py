@@ -1,4 +1,4 @@
-"""The host as the oracle of a plan: each of its changes needs a task of the plan that can have made it. README.md has the rules."""
+"""The host as the oracle of a plan: each of its changes needs a task of the plan that can have made it. lives.md has the rules."""
 
 import json
 import posixpath
