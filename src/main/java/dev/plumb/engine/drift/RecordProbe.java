@@ -18,6 +18,7 @@ import java.util.zip.GZIPInputStream;
  */
 final class RecordProbe {
   private static final ShellScript READ = ShellScript.of(RecordProbe.class, "read-record.sh");
+  private static final ShellScript STAMP = ShellScript.of(RecordProbe.class, "stamp-record.sh");
   private static final String COMPRESSED = "\n== managed.gz\n";
   private static final String GZIP_MAGIC = "\u001f\u008b";
 
@@ -34,7 +35,7 @@ final class RecordProbe {
 
   /** Returns the probe that reads only a stamp of a record with more bytes. */
   static Probe<String> upTo(int bytes) {
-    return of(READ.command(String.valueOf(bytes)));
+    return of(STAMP.command(String.valueOf(bytes)));
   }
 
   private static Probe<String> of(Command question) {
