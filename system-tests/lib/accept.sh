@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Shared by the acceptance scripts. Each sets `all`, the names of its parts, a function for each, and `playbooks`.
 
-# shellcheck source=../lab/lib/common.sh
 source "$here/../lab/lib/common.sh"
 # A script may use lab/vm, and other hosts.
 [[ -v lab ]] || lab=$here/../lab/lab

@@ -2,7 +2,6 @@
 # The layer with the whole cluster, and the use of its notebook.
 # shellcheck disable=SC2154,SC2034 # accept.sh sets variables, and the suites use others
 
-# shellcheck source=../lib/stack.sh
 source "$here/lib/stack.sh"
 readonly files=/var/lib/plumb-notebooks/files token_file=/etc/plumb-cluster/jupyter-token
 # The host whose proxy and token the requests use.

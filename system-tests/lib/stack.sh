@@ -7,7 +7,6 @@
 # STACK=swarm selects that stack, LOG=FILE collects plumb's output, and PLUMB_PROGRAMS=FILE has variables that select the real programs.
 # shellcheck disable=SC2154,SC2034 # accept.sh and the script share the variables
 
-# shellcheck source=../lib/accept.sh
 source "$here/lib/accept.sh"
 readonly stack=${STACK:-mesos}
 readonly variant=$stack${PLUMB_PROGRAMS:+-real}

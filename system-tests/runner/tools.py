@@ -19,7 +19,7 @@ CONDITIONS = {
 }
 CONDA = {"ansible": ["ansible=13.4", "ansible-core=2.20", "jmespath", "netaddr", "passlib"], "openssh": ["openssh>=10"]}
 # Programs whose Debian package has another name.
-DEBIAN = {"dnsmasq": "dnsmasq-base", "mkfs.ext4": "e2fsprogs", "qemu-system-x86_64": "qemu-system-x86", "objcopy": "binutils", "mvn": "maven"}
+DEBIAN = {"dnsmasq": "dnsmasq-base", "mkfs.ext4": "e2fsprogs", "objcopy": "binutils", "mvn": "maven"}
 
 
 class Tools:

@@ -8,9 +8,7 @@
 # The uplink is on the lab's bridge, so the lab stays closed. A host keeps host0 as a console for `on`: it leads only to the control machine.
 # shellcheck disable=SC2154 # accept.sh sets variables
 
-# shellcheck source=../../../lab/lib/cgroups.sh
 source "$here/../lab/lib/cgroups.sh"
-# shellcheck source=../../../lab/lib/closed.sh
 source "$here/../lab/lib/closed.sh"
 
 readonly mirror=mirror.provider.test provider_ca=/usr/local/share/ca-certificates/provider.crt

@@ -28,7 +28,7 @@ serve_sources() {
     cp -r "$cache/index-$(notebook_version)/simple" "$here/../lab/stand-ins/calicoctl" "$served" &&
     ln -s "$cache/index-$(notebook_version)/wheels" "$served" &&
     make_package && start_nginx && start_registry &&
-    push "library/$(default_of base_image)" "$cache/base.tar.gz" && push calico/node:v1.1.3 "$images_dir/calico-node.tar"
+    push "library/$(default_of base_image)" "tarball:$cache/base.tar.gz" && push calico/node:v1.1.3 "docker-archive:$images_dir/calico-node.tar"
 }
 
 keep() { # NAME FUNCTION, which gets the path to make
@@ -105,6 +105,6 @@ YAML
   provider curl -sSf --noproxy '*' --retry 20 --retry-delay 1 --retry-connrefused --insecure "https://127.0.0.1:${registry#*:}/v2/"
 }
 
-push() { # IMAGE FILE
-  provider python3 "$suite/push.py" "${registry#*:}" "$@"
+push() { # IMAGE SOURCE
+  provider skopeo copy --quiet --dest-tls-verify=false "$2" "docker://127.0.0.1:${registry#*:}/$1"
 }

@@ -48,7 +48,8 @@ class MesosStandInTest {
 
   @Test
   void answersAsTheRecordedClusterd() throws Exception {
-    assertThat(mesos.run("system-tests/lab/mesos")).isEqualTo("0: 46 answers, 0 differences\n");
+    assertThat(mesos.run("src/test/resources/mesos/replay.py"))
+        .isEqualTo("0: 46 answers, 0 differences\n");
   }
 
   @Test

@@ -1,10 +1,10 @@
 #!/usr/bin/python3
 """Replays recorded requests to the real Mesos against the stand-ins, or other programs, and prints each difference.
 
-usage: system-tests/lab/mesos [--programs DIRECTORY] [--recording FILE] [--record]
+usage: replay.py [--programs DIRECTORY] [--recording FILE] [--record]
 
 Starts a master and an agent on 127.0.0.1, with authentication, and sends the requests that plumb and its scheduler send. --record writes
-the answers to the recording (src/test/resources/mesos/README.md). Otherwise each answer must have the recorded status, headers and text.
+the answers to the recording (see README.md). Otherwise each answer must have the recorded status, headers and text.
 JSON can omit recorded fields, but not those that plumb reads, and can have no others. No task is started; it needs no hosts and no root.
 """
 import argparse
@@ -222,8 +222,8 @@ def has(value: Any, path: str) -> bool:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--programs", default=HERE + "/../../lab/stand-ins", help="the directory of mesos-master and mesos-agent")
-    parser.add_argument("--recording", default=HERE + "/../../src/test/resources/mesos/clusterd-1.11.0-0.9.0.jsonl")
+    parser.add_argument("--programs", default=HERE + "/../../../../lab/stand-ins", help="the directory of mesos-master and mesos-agent")
+    parser.add_argument("--recording", default=HERE + "/clusterd-1.11.0-0.9.0.jsonl")
     parser.add_argument("--record", action="store_true")
     given = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
