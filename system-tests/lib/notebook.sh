@@ -46,7 +46,7 @@ serves_page() {
 }
 
 needs_token() {
-  same "$(curl -ks --noproxy '*' --max-time 20 -o /dev/null -w '%{http_code}' "$scheme://$(address_of "$1"):8888/api/contents")" 403 &&
+  same "$(curl -ks --noproxy '*' --max-time 20 -o /dev/null -w '%{http_code}' "$scheme://$(address_of "$1"):8888$base_url/api/contents")" 403 &&
     via=$1 api api/contents
 }
 
