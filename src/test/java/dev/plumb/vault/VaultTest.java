@@ -1,7 +1,9 @@
 package dev.plumb.vault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Secret;
@@ -108,6 +110,18 @@ class VaultTest {
         .isEqualTo(
             "Invalid vault text: The encrypted text is truncated or damaged. Restore it from an"
                 + " intact copy.");
+  }
+
+  @Test
+  void writesNoIdThatWouldSpoilTheHeader() {
+    assertThatThrownBy(() -> Vault.encrypt("x", new VaultPassword("a\nb", PROD.secret())))
+        .isInstanceOf(BadInputException.class);
+  }
+
+  @Test
+  void reportsAnUnknownCipher() {
+    assertThat(open("$ANSIBLE_VAULT;1.1;DES\n31\n", DEFAULT)).isEmpty();
+    assertThat(problem()).contains("has the cipher \"DES\"");
   }
 
   @Test

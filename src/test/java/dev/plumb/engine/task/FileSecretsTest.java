@@ -26,6 +26,27 @@ class FileSecretsTest {
         .collect(Collectors.joining("\n"));
   }
 
+  private static String replacing(String before, String after, Redaction redaction) {
+    ShownFile.Texts file =
+        new ShownFile.Texts("/etc/a", Bytes.utf8(before), Bytes.utf8(after), true);
+    return new FileSecrets(file, Optional.of(ShowsLines.Hints.NONE), redaction).mask(before);
+  }
+
+  @Test
+  void masksWhatAnEncryptedFileReplaces() {
+    Redaction redaction = new Redaction();
+    assertThat(replacing("former words", "newer words", redaction)).isEqualTo("former words");
+
+    redaction.register(Secret.of("newer words"));
+    assertThat(replacing("former words", "newer words", redaction)).isEqualTo(Secret.MASK);
+  }
+
+  @Test
+  void masksASecretThatAPublicTextReplaces() {
+    assertThat(replacing("#!/bin/true", "#!/bin/false", new Redaction())).isEqualTo("#!/bin/true");
+    assertThat(replacing("abcdef==", "#!/bin/false", new Redaction())).isEqualTo(Secret.MASK);
+  }
+
   private static String copied(String path, String text) {
     return masked(path, text, false, Optional.of(ShowsLines.Hints.NONE));
   }

@@ -272,6 +272,20 @@ class SshRouteTest {
   }
 
   @Test
+  void takesTheKeyOfTheDefaultPortOnlyIfItsOwnPortHasNone() throws Exception {
+    config("StrictHostKeyChecking yes\nHostName 127.0.0.1\nPort " + server.port());
+    String own = "127.0.0.1 " + Files.readString(temp.resolve("node/host.pub"));
+    String other = Files.readString(folder.resolve("lab.pub"));
+    Path known = folder.resolve("known_hosts");
+
+    Files.writeString(known, own);
+    assertThat(connection("")).endsWith("127.0.0.1 " + server.port());
+
+    Files.writeString(known, own + "[127.0.0.1]:" + server.port() + " " + other);
+    assertThat(refusal("").summary()).isEqualTo("Host key changed");
+  }
+
+  @Test
   void offersTheAlgorithmsThatAreAskedFor() throws Exception {
     config("Host node\n HostName 127.0.0.1\n Port " + server.port());
 

@@ -7,6 +7,7 @@ import dev.plumb.builtin.cluster.etcd.HostState.Member;
 import dev.plumb.builtin.cluster.etcd.HostState.MemberStatus;
 import dev.plumb.builtin.cluster.etcd.SimulatedHosts.Host;
 import dev.plumb.change.ClusterPlan;
+import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.module.ClusterHarness;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
@@ -908,6 +909,49 @@ class DecisionTableTest {
     move(1);
 
     assertThat(plan()).startsWith("node1: leader: node1 -> another");
+  }
+
+  @Test
+  void refusesToRemoveEachMemberWithoutARequest() {
+    cluster(1, 2, 3);
+    absent(1, 2, 3);
+
+    assertThat(plan()).containsExactly("refused: Cluster would have no member");
+  }
+
+  @Test
+  void refusesTheV2ApiForAVersionWithoutIt() {
+    cluster(1, 2, 3);
+    wanted("enable_v2: true", 1, 2, 3);
+    host(2).version = new EtcdVersion(3, 6, 0);
+
+    assertThat(plan()).containsExactly("blocked: etcd has no v2 API");
+  }
+
+  @Test
+  void takesADamageInTheJournalOnlyForAMemberThatDoesNotWork() {
+    cluster(1, 2, 3);
+    hosts.stop(name(3));
+    Map<HostName, HostState> states = hosts.look();
+
+    states.replaceAll((_, state) -> state.withJournal(new UnitJournal.LastLines(false, "ended")));
+    assertThat(planOf(states)).startsWith("node3: running: no -> yes");
+
+    states.replaceAll((_, state) -> state.withJournal(new UnitJournal.LastLines(true, "panic")));
+    assertThat(states.get(name(1)).data()).isInstanceOf(HostState.Data.Known.class);
+    assertThat(planOf(states)).containsExactly("node3: data: present -> moved aside");
+  }
+
+  @Test
+  void movesAsideUnreadableDataOnlyIfTheJournalShowsTheDamage() {
+    cluster(1, 2, 3);
+    hosts.stop(name(3));
+    host(3).damaged = true;
+    Map<HostName, HostState> states = hosts.look();
+    assertThat(planOf(states)).noneMatch(change -> change.contains("moved aside"));
+
+    states.replaceAll((_, state) -> state.withJournal(new UnitJournal.LastLines(true, "panic")));
+    assertThat(planOf(states)).containsExactly("node3: data: present -> moved aside");
   }
 
   // ---- pictures

@@ -95,6 +95,20 @@ class TlsTransitionTest {
     assertThat(hosts.members.values()).allMatch(m -> m.peerUrls().getFirst().startsWith("http:"));
   }
 
+  @Test
+  void keepsTlsOnWhileAHostHasNoCertificateToJoinWith() {
+    SimulatedHosts hosts = cluster(secure, plain);
+    Host replaced = hosts.hosts.get(new HostName("node3"));
+    replaced.isGone();
+    replaced.settings = "";
+
+    assertThat(run(hosts, NEVER))
+        .isInstanceOfSatisfying(
+            ClusterPlan.Refused.class,
+            refused ->
+                assertThat(refused.reason().summary()).isEqualTo("Member cannot join without TLS"));
+  }
+
   private void finishesAfterEachStep(List<EtcdSpec> before, List<EtcdSpec> after) {
     for (int steps = 0; run(cluster(before, after), steps) == null; steps++) {
       SimulatedHosts hosts = cluster(before, after);
@@ -116,6 +130,11 @@ class TlsTransitionTest {
           .containsEntry("ETCD_LISTEN_PEER_URLS", spec.peerUrls().getFirst().value())
           .containsEntry("ETCD_ADVERTISE_CLIENT_URLS", spec.endpoint().value());
       assertThat(running.containsKey("ETCD_PEER_CERT_FILE")).isEqualTo(spec.certFile().isPresent());
+      if (spec.certFile().isPresent()) {
+        assertThat(running)
+            .containsEntry("ETCD_CLIENT_CERT_AUTH", "true")
+            .containsEntry("ETCD_PEER_CLIENT_CERT_AUTH", "true");
+      }
     }
     assertThat(hosts.members.values()).hasSize(specs.size()).allMatch(hosts::works);
   }

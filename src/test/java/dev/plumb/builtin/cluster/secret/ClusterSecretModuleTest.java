@@ -1,6 +1,7 @@
 package dev.plumb.builtin.cluster.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.plumb.cli.InProcess;
 import dev.plumb.module.ClusterHarness;
@@ -96,6 +97,12 @@ class ClusterSecretModuleTest {
         .host("b", "{path: /t, value: two}", MISSING)
         .plan()
         .isBlocked("Hosts declare different secrets");
+  }
+
+  @Test
+  void rejectsAValueThatItsFileCouldNotHold() {
+    assertThatThrownBy(() -> secret.read("{path: /t, value: two words}"))
+        .hasMessageContaining("without spaces");
   }
 
   @Test

@@ -135,6 +135,31 @@ class EtcdCertificatesModuleTest {
         .containsExactly("a: mode and owner of /etc/etcd/tls/ca.key: 644 root -> 600 root");
   }
 
+  @Test
+  void changesNothingWhileAHostLacksOpenssl() {
+    HostCertificates bare =
+        new HostCertificates(false, Optional.empty(), Set.of(), NOTHING, Map.of(), List.of());
+
+    pair(working(), bare).plan().isBlocked("openssl is not installed");
+  }
+
+  @Test
+  void createsNoCaWithoutAMember() {
+    harness
+        .scenario()
+        .host("c", "data_dir: /data", has("", NO_CLIENT))
+        .plan()
+        .isRefused("No host for the CA");
+  }
+
+  @Test
+  void prefersANewCaToThatOfAClientIfItSeesAllMembers() {
+    var planned =
+        pair(has("", NOTHING), has("", NOTHING)).host("c", CLIENT, has("old", Map.of())).plan();
+
+    assertThat(changes(planned)).contains("a: CA: absent -> created");
+  }
+
   private ClusterHarness<CertificatesSpec, HostCertificates>.Scenario pair(
       HostCertificates a, HostCertificates b) {
     return harness.scenario().host("a", MEMBER, a).host("b", MEMBER, b);
