@@ -20,9 +20,9 @@ usage: system-tests/run                              lists the suites and their 
        system-tests/run NAME                         runs a suite, a job, or the jobs of a script, one after another
        system-tests/run SCRIPT ARGUMENT...           runs a script; most take the names of their parts
 
-The groups are all and before-release. Their options:
+The groups are all and before-release. Their options follow their name:
   --keep-passed  do not repeat the jobs that passed before an edit
-  --labs N       run so many jobs at once (default: 3)
+  --labs N       run so many jobs at once, from 1 to 16 (default: 3)
   --record       write the time of each job that has passed to suites.toml
 
 Missing tools are installed, and plumb is built. Except with a group, the variable PLUMB_LAB names a lab that stays up.
@@ -51,7 +51,7 @@ def _dispatch(top: Path, suites: Suites, arguments: list[str]) -> bool:
             for suite, about in suites.about.items():
                 print(f"{suite}: {about}")
                 for job in suites.named(suite):
-                    print(f"  {job.name:26}{job.group:15}{job.minutes:3} min  {shlex.join([*map('='.join, job.settings.items()), job.script_name, *job.arguments])}")
+                    print(f"  {job.name:28}{job.group:15}{job.minutes:3} min  {shlex.join([*map('='.join, job.settings.items()), job.script_name, *job.arguments])}")
             print("", *(f"{group} takes {minutes_of(suites.of_group(group))} minutes on two cores." for group in GROUPS), sep="\n")
         case ["-h" | "--help", *_] | ["all" | "before-release", "-h" | "--help"]:
             print(USAGE, end="")
