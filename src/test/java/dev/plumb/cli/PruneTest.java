@@ -59,6 +59,15 @@ class PruneTest {
   }
 
   @Test
+  void showsNoSecretInTheNameOfALeftover() {
+    run(0, "apply", KEPT + "- copy: {dest: @to-be-hidden, content: x}");
+
+    run(0, "check", KEPT, "-e", "api_token=to-be-hidden");
+
+    assertThat(project.output()).contains("file h/********").doesNotContain("to-be-hidden");
+  }
+
+  @Test
   void listsRemovesAndBringsBack() {
     run(
         0,

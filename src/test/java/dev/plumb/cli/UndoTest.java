@@ -87,6 +87,17 @@ class UndoTest {
   }
 
   @Test
+  void keepsNewContentOfADirectoryThatHasReplacedAFile() {
+    run(0, "apply", "- file: {path: @old, state: absent}\n- file: {path: @old, state: directory}");
+    project.write("h/old/work", "mine\n");
+
+    undo(6);
+
+    assertThat(project.output()).contains("not all that is in it: work");
+    assertThat(file("old/work")).hasContent("mine");
+  }
+
+  @Test
   void needsPartialForACommand() {
     run(0, "apply", CHANGES + "- {name: migrate, command: 'true'}");
     undo(6);

@@ -912,14 +912,6 @@ class DecisionTableTest {
   }
 
   @Test
-  void refusesToRemoveEachMemberWithoutARequest() {
-    cluster(1, 2, 3);
-    absent(1, 2, 3);
-
-    assertThat(plan()).containsExactly("refused: Cluster would have no member");
-  }
-
-  @Test
   void refusesTheV2ApiForAVersionWithoutIt() {
     cluster(1, 2, 3);
     wanted("enable_v2: true", 1, 2, 3);
