@@ -62,9 +62,10 @@ class PruneTest {
   void showsNoSecretInTheNameOfALeftover() {
     run(0, "apply", KEPT + "- copy: {dest: @to-be-hidden, content: x}");
 
-    run(0, "check", KEPT, "-e", "api_token=to-be-hidden");
+    run(0, "check", KEPT, "-e", "api_token=to-be-hidden", "--report", "jsonl=" + file("events"));
 
     assertThat(project.output()).contains("file h/********").doesNotContain("to-be-hidden");
+    assertThat(file("events")).content().contains("leftovers_found").doesNotContain("to-be-hidden");
   }
 
   @Test
