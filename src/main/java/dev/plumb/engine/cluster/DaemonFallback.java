@@ -222,8 +222,11 @@ final class DaemonFallback<S extends Record, T> {
   Map<HostName, Outcome> takeBack(Map<HostName, Outcome> ended) {
     Map<HostName, Outcome> outcomes = new LinkedHashMap<>(ended);
     unconfirmed
-        .keySet()
-        .removeIf(host -> !hasFailed(ended.get(host)) || hasFailedToKeep(host, ended.get(host)));
+        .entrySet()
+        .removeIf(
+            each ->
+                !hasFailed(ended.get(each.getKey()))
+                    || hasFailedToKeep(each.getValue(), ended.get(each.getKey())));
     if (unconfirmed.isEmpty()) {
       return outcomes;
     }
@@ -247,8 +250,8 @@ final class DaemonFallback<S extends Record, T> {
   }
 
   /** That step is the first, so the daemon is as it was, and its copy may be outdated. */
-  private boolean hasFailedToKeep(HostName host, @Nullable Outcome outcome) {
-    String step = KEEP.command(daemon(host).unit()).toString();
+  private static boolean hasFailedToKeep(Daemon daemon, @Nullable Outcome outcome) {
+    String step = KEEP.command(daemon.unit()).toString();
     return Optional.ofNullable(outcome)
         .flatMap(Outcome::problem)
         .filter(problem -> StepFailure.withoutCompletedSteps(problem.detail()).contains(step))

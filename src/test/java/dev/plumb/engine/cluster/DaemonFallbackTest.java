@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.task.Outcome;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.remote.Command;
@@ -32,6 +34,9 @@ class DaemonFallbackTest {
   private record Sample(boolean reversible) implements RunsDaemon<Spec, Boolean> {
     @Override
     public Daemon daemon(HostName host, Map<HostName, Spec> specs, Map<HostName, Boolean> states) {
+      if (!states.containsKey(host)) {
+        throw new IllegalArgumentException("must be probed: " + host);
+      }
       return new Daemon(
           "d.service",
           List.of(RemotePath.of("/srv/id")),
@@ -67,8 +72,13 @@ class DaemonFallbackTest {
 
   private static List<HostChange> guard(boolean reversible, HostChange... round) {
     Sample module = new Sample(reversible);
-    return new DaemonFallback<>(module, Map.of(), new ClusterProgress<>(module, List.of()))
-        .guard(List.of(round));
+    return new DaemonFallback<>(module, Map.of(), probed(module)).guard(List.of(round));
+  }
+
+  private static ClusterProgress<Spec, Boolean> probed(Sample module) {
+    ClusterProgress<Spec, Boolean> progress = new ClusterProgress<>(module, List.of());
+    progress.states().putAll(Map.of(new HostName("a"), true, new HostName("b"), true));
+    return progress;
   }
 
   private static List<String> lines(List<HostChange> round) {
@@ -107,6 +117,21 @@ class DaemonFallbackTest {
             "b: run verify that new files work for d.service",
             "a: run verify that new files work for d.service, serving",
             "a: wait until ask it's me");
+  }
+
+  @Test
+  void judgesAHostThatItsFailureHasTakenOutOfThePlan() {
+    Sample module = new Sample(true);
+    ClusterProgress<Spec, Boolean> progress = probed(module);
+    DaemonFallback<Spec, Boolean> fallback = new DaemonFallback<>(module, Map.of(), progress);
+    HostName host = new HostName("a");
+    Outcome failure =
+        Outcome.failed(Diagnostic.error("Step failed", "keep the files of d.service"));
+    fallback.begins(host);
+    progress.isolate(host, failure);
+
+    assertThat(fallback.takeBack(Map.of(host, failure))).containsEntry(host, failure);
+    assertThat(fallback.hasUnconfirmed()).isFalse();
   }
 
   @Test
