@@ -119,7 +119,7 @@ check() {
   else
     echo "FAIL  $name"
     tail -n 40 "$dir/why" | sed 's/^/      /'
-    [[ ! -s $dir/out ]] || tail -n 30 "$dir/out" | sed 's/^/    | /'
+    [[ ! -s $dir/out ]] || grep -av '^\sat ' "$dir/out" | tail -n 30 | sed 's/^/    | /'
     failures=$((failures + 1))
   fi
 }
