@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 from schedule import minutes_of
-from suites import GROUPS, Suites
+from suites import Suites
 from whole_run import VARIATIONS
 
 TESTS = Path(__file__).resolve().parents[1]
@@ -35,9 +35,8 @@ class ProjectTest(unittest.TestCase):
                 jobs = [job for job in SUITES.jobs if job.script == script]
                 self.assertEqual({part for job in jobs for part in job.arguments or parts}, set(parts))
 
-    def test_fits_each_group_into_its_budget(self) -> None:
-        for group in GROUPS:
-            self.assertLessEqual(BUILD_MINUTES + minutes_of(SUITES.of_group(group)), BUDGET_MINUTES, f"Shorten or merge jobs of {group}.")
+    def test_fits_all_into_its_budget(self) -> None:
+        self.assertLessEqual(BUILD_MINUTES + minutes_of(SUITES.of_group("all")), BUDGET_MINUTES, "Shorten or merge jobs.")
 
     def test_gives_each_run_the_same_inputs(self) -> None:
         self.assertEqual([job.name for job in SUITES.jobs if any(re.search(r"\bnew\b", word) for word in job.arguments)], [])
