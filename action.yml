@@ -113,7 +113,7 @@ runs:
           PLUMB_INPUT_ARCHIVE=$RUNNER_TEMP/plumb-build/$PLUMB_INPUT_REVISION.tar.gz
           [ -e "$PLUMB_INPUT_ARCHIVE" ] || (
             mkdir -p "${PLUMB_INPUT_ARCHIVE%/*}" && cd "$(mktemp -d)" && git init -q && git fetch -q --depth 1 -- "${PLUMB_INPUT_REPOSITORY-}" "$PLUMB_INPUT_REVISION" &&
-              git checkout -q FETCH_HEAD && mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true package && mv target/plumb-*.tar.gz "$PLUMB_INPUT_ARCHIVE"
+              git checkout -q FETCH_HEAD && PATH=$PWD/src/build/bin:$PATH mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true package && mv target/plumb-*.tar.gz "$PLUMB_INPUT_ARCHIVE"
           ) || refuse "plumb cannot be built. Check the inputs repository and revision; the runner needs Maven."
         fi
         if [ -n "$PLUMB_INPUT_ARCHIVE" ]; then

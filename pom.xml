@@ -40,28 +40,27 @@
     <!-- The Java of the toolchain, or that of Maven if it is recent enough: see the profile. -->
     <new.java>java</new.java>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <codec.version>1.23.0</codec.version>
     <compress.version>1.28.0</compress.version>
     <diffutils.version>4.18</diffutils.version>
-    <errorprone.version>2.45.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <freemarker.version>2.3.35</freemarker.version>
-    <googleJavaFormat.version>1.28.0</googleJavaFormat.version>
-    <jackson.version>2.23.1</jackson.version>
-    <jqwik.version>1.9.3</jqwik.version>
+    <googleJavaFormat.version>2.0.0</googleJavaFormat.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jqwik.version>1.10.1</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <jnats.version>2.26.4</jnats.version>
-    <!-- jqwik is built for the platform of JUnit 5. -->
-    <junit.version>5.14.5</junit.version>
-    <nullaway.version>0.12.12</nullaway.version>
+    <jnats.version>2.27.0</jnats.version>
+    <junit.version>6.1.3</junit.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <sshd.version>2.21.0</sshd.version>
-    <sshj.version>0.41.2</sshj.version>
+    <sshj.version>0.50.0</sshj.version>
   </properties>
 
   <dependencyManagement>
@@ -128,7 +127,7 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
       <version>${jackson.version}</version>
     </dependency>
@@ -196,11 +195,11 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Parses the messages of the Mesos framework and of the stand-ins: src/build/mesos. -->
+    <!-- Parses the messages of the Mesos framework and of the stand-ins, so it has their version: src/build/mesos. -->
     <dependency>
       <groupId>org.apache.mesos</groupId>
       <artifactId>mesos</artifactId>
@@ -220,8 +219,28 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>The build needs Maven 3.10. Run src/build/bin/mvn instead of mvn: it fetches that version.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <!-- After require-jdk. -->
@@ -238,7 +257,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>poms-of-published-artifacts</id>
@@ -261,7 +280,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <executions>
           <execution>
             <id>startup-compiled-picocli</id>
@@ -295,7 +314,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>commit-of-the-build</id>
@@ -333,7 +352,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <excludedGroups>${laterTests},${leftOut}</excludedGroups>
           <jvm>${tests.java}</jvm>
@@ -343,7 +362,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <excludedGroups>${leftOut}</excludedGroups>
           <reportsDirectory>${tests.directory}/failsafe-reports</reportsDirectory>
@@ -386,7 +405,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <executions>
           <!-- What modules outside this tree are built and tested with: docs/adr/0082-published-artifacts.md. -->
           <execution>
@@ -459,7 +478,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>plumb-api</id>
@@ -488,7 +507,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>startup-compiled-picocli-sources</id>
@@ -525,7 +544,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tar-file-that-needs-no-maven</id>
@@ -653,7 +672,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.0.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <googleJavaFormat>
@@ -687,7 +706,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
+            <version>3.2.0</version>
             <executions>
               <execution>
                 <phase>validate</phase>
@@ -749,7 +768,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
+            <version>3.2.0</version>
             <executions>
               <execution>
                 <id>release-requirements</id>
@@ -793,7 +812,7 @@
           <plugin>
             <groupId>org.vafer</groupId>
             <artifactId>jdeb</artifactId>
-            <version>1.14</version>
+            <version>1.15</version>
             <executions>
               <execution>
                 <id>release-package</id>
@@ -874,7 +893,7 @@
           <plugin>
             <groupId>com.google.cloud.tools</groupId>
             <artifactId>jib-maven-plugin</artifactId>
-            <version>3.5.1</version>
+            <version>3.5.4</version>
             <dependencies>
               <dependency>
                 <groupId>com.google.cloud.tools</groupId>
@@ -1005,7 +1024,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
+            <version>3.2.0</version>
             <executions>
               <execution>
                 <id>documentation</id>

@@ -23,7 +23,7 @@ jobs:
           java-version: "25"
       # The checkout belongs to the runner's user, and the build asks git for the commit.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: mvn -B -Prelease -Dmaven.test.skip=true package
+      - run: src/build/bin/mvn -B -Prelease -Dmaven.test.skip=true package
       - name: Compare the tag with the version in pom.xml
         run: ls "target/plumb-${GITHUB_REF_NAME#v}.tar.gz"
       - run: system-tests/release/contents

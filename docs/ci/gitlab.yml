@@ -27,7 +27,7 @@ default:
       elif [ ! -e "$_archive" ]; then
         need mvn maven
         (mkdir -p .plumb-build && cd "$(mktemp -d)" && git init -q && git fetch -q --depth 1 -- "$PLUMB_REPOSITORY" "$PLUMB_REVISION" &&
-          git checkout -q FETCH_HEAD && mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true package && mv target/plumb-*.tar.gz "$_archive") || exit 1
+          git checkout -q FETCH_HEAD && PATH=$PWD/src/build/bin:$PATH mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true package && mv target/plumb-*.tar.gz "$_archive") || exit 1
       fi
       mkdir "$_work/plumb" && tar xzf "$_archive" -C "$_work/plumb" --strip-components 1 || exit 1
       export PATH=$_work/plumb:$PATH

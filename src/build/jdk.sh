@@ -18,8 +18,15 @@ find_jdk() {
   return 1
 }
 
+use_new_maven() {
+  local bin
+  bin=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/bin
+  [[ $PATH == "$bin":* ]] || export PATH=$bin:$PATH
+}
+
 # A build ends before the optimizing compiler or a concurrent garbage collector pays off.
 use_short_lived_maven() {
+  use_new_maven
   # A JVM does not start with two collectors.
   [[ "${MAVEN_OPTS-} ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-}" == *+Use*GC* ]] || MAVEN_OPTS="-XX:+UseSerialGC ${MAVEN_OPTS-}"
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m ${MAVEN_OPTS-}"

@@ -78,13 +78,12 @@ public final class TemplateGuard {
             "keep_after_last", BuiltInsForStringsBasic.keep_after_lastBI::new,
             "keep_before", BuiltInsForStringsBasic.keep_beforeBI::new,
             "keep_before_last", BuiltInsForStringsBasic.keep_before_lastBI::new);
-    guarded.forEach(
-        (name, original) -> {
-          BuiltIn prototype = BuiltIn.BUILT_INS_BY_NAME.get(name);
-          BuiltIn replacement = new Guarded(name, original);
-          // Each built-in also has a name in camel case.
-          BuiltIn.BUILT_INS_BY_NAME.replaceAll((_, it) -> it.equals(prototype) ? replacement : it);
-        });
+    guarded.forEach((name, original) -> {
+      BuiltIn prototype = BuiltIn.BUILT_INS_BY_NAME.get(name);
+      BuiltIn replacement = new Guarded(name, original);
+      // Each built-in also has a name in camel case.
+      BuiltIn.BUILT_INS_BY_NAME.replaceAll((_, it) -> it.equals(prototype) ? replacement : it);
+    });
   }
 
   private TemplateGuard() {}

@@ -51,7 +51,7 @@ class ApiTest {
                   // them.
                   .or(
                       resideInAnyPackage(
-                          "com.fasterxml.jackson.core..",
+                          "tools.jackson.core..",
                           "com.github.difflib..",
                           "org.yaml.snakeyaml.reader..")));
 
@@ -63,7 +63,7 @@ class ApiTest {
           .and(not(resideInAPackage("dev.plumb.json")))
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("com.fasterxml..");
+          .resideInAPackage("tools.jackson..");
 
   @Test
   void hasThePackagesOfTheArtifact() throws IOException {

@@ -29,15 +29,14 @@ class ArchitecturePageTest {
 
   private static String table() {
     return ArchitectureTest.TABLE.stream()
-        .map(
-            row ->
-                "| `%s` | %s | %s |\n"
-                    .formatted(
-                        row.name(),
-                        row.summary(),
-                        row.mayImport().stream()
-                            .map(each -> "`" + each + "`")
-                            .collect(Collectors.joining(", "))))
+        .map(row ->
+            "| `%s` | %s | %s |\n"
+                .formatted(
+                    row.name(),
+                    row.summary(),
+                    row.mayImport().stream()
+                        .map(each -> "`" + each + "`")
+                        .collect(Collectors.joining(", "))))
         .collect(
             Collectors.joining(
                 "", "| package | contents | may import |\n| --- | --- | --- |\n", ""));

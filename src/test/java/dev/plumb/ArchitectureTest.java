@@ -976,7 +976,7 @@ class ArchitectureTest {
           .resideOutsideOfPackages("dev.plumb.report", "dev.plumb.json")
           .should()
           .dependOnClassesThat()
-          .haveFullyQualifiedName("com.fasterxml.jackson.core.JsonGenerator");
+          .haveFullyQualifiedName("tools.jackson.core.JsonGenerator");
 
   /** Standard output and the environment of the process have one owner, which masks secrets. */
   @ArchTest

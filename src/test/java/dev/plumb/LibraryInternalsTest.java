@@ -30,11 +30,10 @@ class LibraryInternalsTest {
 
     assertThat(classes())
         .isNotEmpty()
-        .allSatisfy(
-            name ->
-                assertThat(tests.indexOf(name.substring(name.lastIndexOf('/') + 1)))
-                    .withFailMessage("%s needs a test for updates, like those of %s", name, TESTS)
-                    .isNotNegative());
+        .allSatisfy(name ->
+            assertThat(tests.indexOf(name.substring(name.lastIndexOf('/') + 1)))
+                .withFailMessage("%s needs a test for updates, like those of %s", name, TESTS)
+                .isNotNegative());
   }
 
   @Test

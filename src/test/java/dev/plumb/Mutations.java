@@ -91,13 +91,12 @@ public final class Mutations {
                 position)
             .as(Edit::new);
     return Combinators.combine(Arbitraries.of(samples), edit.list().ofMinSize(1).ofMaxSize(4))
-        .as(
-            (sample, edits) -> {
-              String text = sample;
-              for (Edit each : edits) {
-                text = each.apply(text);
-              }
-              return text;
-            });
+        .as((sample, edits) -> {
+          String text = sample;
+          for (Edit each : edits) {
+            text = each.apply(text);
+          }
+          return text;
+        });
   }
 }

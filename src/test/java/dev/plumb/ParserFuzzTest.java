@@ -196,9 +196,8 @@ class ParserFuzzTest {
     Optional<String> content = vault.decrypt(text, Place.NONE, problems);
 
     assertThat(problems.hasErrors()).isEqualTo(content.isEmpty());
-    content.ifPresent(
-        it ->
-            assertThat(it)
-                .isEqualTo("api_key: \"hunter2-käse\"\nnested:\n  list: [first-secret, 123456]\n"));
+    content.ifPresent(it ->
+        assertThat(it)
+            .isEqualTo("api_key: \"hunter2-käse\"\nnested:\n  list: [first-secret, 123456]\n"));
   }
 }

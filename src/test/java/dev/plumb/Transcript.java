@@ -123,11 +123,10 @@ public record Transcript(Path file) {
       programs.put(script.replaceAll(".*/|\\.sh$", ""), "echo " + script + " >&6\n" + text);
     }
     return programs.entrySet().stream()
-        .map(
-            each ->
-                ShellQuote.line(List.of("printf", "#!/bin/sh\\n%s", each.getValue()))
-                    + " >/opt/scripts/"
-                    + each.getKey())
+        .map(each ->
+            ShellQuote.line(List.of("printf", "#!/bin/sh\\n%s", each.getValue()))
+                + " >/opt/scripts/"
+                + each.getKey())
         .collect(
             joining(
                 "\n",

@@ -142,11 +142,9 @@ public final class Cli {
     try {
       return parseAndRun(args);
     } catch (BadInputException e) {
-      environment.printError(
-          printer ->
-              printer.print(
-                  JinjaProblems.condensed(e.diagnostics()),
-                  ProblemKind.consequence(e.diagnostics())));
+      environment.printError(printer ->
+          printer.print(
+              JinjaProblems.condensed(e.diagnostics()), ProblemKind.consequence(e.diagnostics())));
       return ExitStatus.BAD_INPUT.number();
     } catch (RefusedException e) {
       environment.printError(

@@ -28,11 +28,10 @@ public final class DidYouMean {
     List<String> forms =
         known.stream()
             .filter(name -> Math.min(name.length(), wanted.length()) >= MIN_PREFIX)
-            .filter(
-                name -> {
-                  String other = name.toLowerCase(Locale.ROOT);
-                  return wanted.startsWith(other) || other.startsWith(wanted);
-                })
+            .filter(name -> {
+              String other = name.toLowerCase(Locale.ROOT);
+              return wanted.startsWith(other) || other.startsWith(wanted);
+            })
             .distinct()
             .toList();
     return forms.size() == 1 ? Optional.of(forms.getFirst()) : Optional.empty();

@@ -66,10 +66,9 @@ public final class Unsupported {
             .contains(problem.summary())
         || problem.detail().contains(LACKS)
         || FUNCTION_KINDS.stream()
-            .anyMatch(
-                kind ->
-                    problem.summary().equals(unknownFunction(kind))
-                        || problem.detail().contains(NO_SUCH + kind + " "));
+            .anyMatch(kind ->
+                problem.summary().equals(unknownFunction(kind))
+                    || problem.detail().contains(NO_SUCH + kind + " "));
   }
 
   static boolean isLimitOfModule(Diagnostic problem) {

@@ -105,12 +105,11 @@ public final class Draining {
   static boolean leaveHostAlone(List<TaskInstance> tasks) {
     return tasks.stream()
         .map(TaskInstance::task)
-        .allMatch(
-            task ->
-                isDelegated(task)
-                    || task.has(ModuleTrait.ASKS_USER)
-                    || task.has(ModuleTrait.CONTROLS_PLAY)
-                    || task.has(ModuleTrait.PRINTS_MESSAGE));
+        .allMatch(task ->
+            isDelegated(task)
+                || task.has(ModuleTrait.ASKS_USER)
+                || task.has(ModuleTrait.CONTROLS_PLAY)
+                || task.has(ModuleTrait.PRINTS_MESSAGE));
   }
 
   private static boolean isModule(Task task) {

@@ -110,15 +110,12 @@ public final class Engine implements RunExecutor {
         List<VariableOrigins.Variable> common = origins.in(play, Optional.empty());
         all.put(title, common);
         VariableOrigins.roles(play)
-            .forEach(
-                role ->
-                    origins.in(play, Optional.of(role)).stream()
-                        .filter(each -> !common.contains(each))
-                        .forEach(
-                            each ->
-                                all.computeIfAbsent(
-                                        title + ", role " + role.name(), _ -> new ArrayList<>())
-                                    .add(each)));
+            .forEach(role ->
+                origins.in(play, Optional.of(role)).stream()
+                    .filter(each -> !common.contains(each))
+                    .forEach(each ->
+                        all.computeIfAbsent(title + ", role " + role.name(), _ -> new ArrayList<>())
+                            .add(each)));
       }
     }
     return all;

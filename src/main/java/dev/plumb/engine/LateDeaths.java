@@ -73,17 +73,14 @@ public final class LateDeaths {
           instanceof Reading.Observed<String>(String output)) {
         for (ServiceList now : ServiceList.parse(output).stream().toList()) {
           now.services().values().stream()
-              .filter(
-                  each ->
-                      runs.containsKey(each.title())
-                          && !run.outages().hasReported(host, each.title()))
+              .filter(each ->
+                  runs.containsKey(each.title()) && !run.outages().hasReported(host, each.title()))
               .filter(
                   each -> (each.isDead() && !each.endedCleanly()) || each.isUnsteady(now.time()))
-              .forEach(
-                  each ->
-                      context
-                          .events()
-                          .warn(warning(host, each, runs.getOrDefault(each.title(), ""), context)));
+              .forEach(each ->
+                  context
+                      .events()
+                      .warn(warning(host, each, runs.getOrDefault(each.title(), ""), context)));
         }
         if (!context.mode().check()) {
           context.undo().endWith(owner, new Step.Run(ServiceCommands.forgetYoung(lines)));

@@ -52,12 +52,11 @@ public final class LoginCheck {
   }
 
   private Outcome confirmation(LoginGuard login) {
-    return Outcome.catching(
-        () ->
-            login
-                .confirm(context.sessions(), context.events()::warn)
-                .map(why -> login.blamesFirewall() ? Outcome.failed(why) : Outcome.refused(why))
-                .orElse(Outcome.ok(Map.of())));
+    return Outcome.catching(() ->
+        login
+            .confirm(context.sessions(), context.events()::warn)
+            .map(why -> login.blamesFirewall() ? Outcome.failed(why) : Outcome.refused(why))
+            .orElse(Outcome.ok(Map.of())));
   }
 
   private void end(HostRun host, LoginGuard login, Outcome outcome) {
@@ -118,12 +117,11 @@ public final class LoginCheck {
         }
       }
       case NewLogin.Result.Works(Optional<String> moved) ->
-          moved.ifPresent(
-              variables ->
-                  warn(
-                      "Login has changed",
-                      "This run has moved the login on %s. For the next run, set in the inventory:%s"
-                          .formatted(host.name(), variables)));
+          moved.ifPresent(variables ->
+              warn(
+                  "Login has changed",
+                  "This run has moved the login on %s. For the next run, set in the inventory:%s"
+                      .formatted(host.name(), variables)));
       case NewLogin.Result.Unknown(String why) ->
           context.events().warn(NewLogin.unverified(host.name(), why));
     }

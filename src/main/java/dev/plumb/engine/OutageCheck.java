@@ -106,9 +106,8 @@ public final class OutageCheck {
     all.forEach(machine -> blamed.addAll(publishNew(machine, play)));
     due.stream()
         .filter(machine -> hosts(machine.changers()).stream().noneMatch(HostRun::isFailed))
-        .flatMap(
-            machine ->
-                Stream.of(machine.unloadedEdits(), machine.earlyEnds(), machine.replacedMounts()))
+        .flatMap(machine ->
+            Stream.of(machine.unloadedEdits(), machine.earlyEnds(), machine.replacedMounts()))
         .flatMap(List::stream)
         .forEach(context.events()::warn);
     return blamed;
@@ -368,13 +367,12 @@ public final class OutageCheck {
   public List<String> remaining(HostName host) {
     List<ChangedMachine> machines = context.services().changedBy(List.of(host));
     List<String> all = new ArrayList<>();
-    outages.forEach(
-        (key, outage) -> {
-          if (outage.state() == Outage.State.DOWN
-              && (key.getFirst().equals(host) || !Collections.disjoint(key, machines))) {
-            all.add(outage.service() + (outage.command().isEmpty() ? " fails" : " is down"));
-          }
-        });
+    outages.forEach((key, outage) -> {
+      if (outage.state() == Outage.State.DOWN
+          && (key.getFirst().equals(host) || !Collections.disjoint(key, machines))) {
+        all.add(outage.service() + (outage.command().isEmpty() ? " fails" : " is down"));
+      }
+    });
     return all;
   }
 }

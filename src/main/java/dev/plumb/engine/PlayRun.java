@@ -326,11 +326,10 @@ public final class PlayRun {
         to++;
       }
       List<TaskInstance> own = instances.subList(from, to);
-      own.forEach(
-          instance ->
-              hosts(host -> runs(instance, host)).stream()
-                  .findFirst()
-                  .ifPresent(first -> runner.publishTaskStarted(instance, first)));
+      own.forEach(instance ->
+          hosts(host -> runs(instance, host)).stream()
+              .findFirst()
+              .ifPresent(first -> runner.publishTaskStarted(instance, first)));
       context
           .executor()
           .runConcurrently(hosts(host -> !host.isUnreachable()), host -> runOnHost(own, host));
@@ -420,12 +419,11 @@ public final class PlayRun {
                 .task()
                 .location()
                 .role()
-                .orElseThrow(
-                    () ->
-                        new BadInputException(
-                            "No role to end",
-                            instance.task().location().place(),
-                            "\"end_role\" is only valid among the tasks of a role."));
+                .orElseThrow(() ->
+                    new BadInputException(
+                        "No role to end",
+                        instance.task().location().place(),
+                        "\"end_role\" is only valid among the tasks of a role."));
         on.forEach(host -> host.endRole(role));
       }
       case CLEAR_HOST_ERRORS -> {

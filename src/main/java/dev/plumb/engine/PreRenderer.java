@@ -209,17 +209,15 @@ final class PreRenderer {
       }
       if (isCertain(instance)) {
         wrong.stream()
-            .filter(
-                problem ->
-                    !mayHaveWrittenFiles
-                        || !(ProblemKind.mayLackFile(problem)
-                            || ProblemKind.FUNCTION_FAILED.matches(problem)))
+            .filter(problem ->
+                !mayHaveWrittenFiles
+                    || !(ProblemKind.mayLackFile(problem)
+                        || ProblemKind.FUNCTION_FAILED.matches(problem)))
             .map(problem -> problem.withContext(context(instance)))
-            .map(
-                problem ->
-                    AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(instance.task().language())
-                        ? problem.asWarning()
-                        : problem)
+            .map(problem ->
+                AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(instance.task().language())
+                    ? problem.asWarning()
+                    : problem)
             .forEach(problems::add);
       }
     }
@@ -246,16 +244,15 @@ final class PreRenderer {
     Map<List<Object>, Diagnostic> once = new LinkedHashMap<>();
     problems.stream()
         .filter(p -> p.isError() || !errors.contains(List.<Object>of(p.summary(), p.place())))
-        .forEach(
-            p ->
-                once.merge(
-                    ProblemKind.identity(p).subList(0, 3),
-                    p,
-                    // The variables of a host improve the advice.
-                    (first, later) ->
-                        !later.detail().equals(first.detail()) && known.contains(first)
-                            ? later
-                            : first));
+        .forEach(p ->
+            once.merge(
+                ProblemKind.identity(p).subList(0, 3),
+                p,
+                // The variables of a host improve the advice.
+                (first, later) ->
+                    !later.detail().equals(first.detail()) && known.contains(first)
+                        ? later
+                        : first));
     return List.copyOf(once.values());
   }
 }

@@ -36,9 +36,8 @@ final class Rehearsal implements PreRenderer.TaskRenderer {
     Moment moment = Moment.ahead(Set.of(), false);
     for (HostRun host : target.hosts().stream().limit(1).toList()) {
       TaskInstance.ofHandlers(target.play(), target.play().handlers())
-          .forEach(
-              handler ->
-                  tryValues(host, handler, host.prepared().prepare(handler, moment), moment));
+          .forEach(handler ->
+              tryValues(host, handler, host.prepared().prepare(handler, moment), moment));
     }
   }
 

@@ -135,10 +135,9 @@ record RunParts(
     defaults.put("ansible_playbook_python", Value.text("/usr/bin/python3"));
     inventory
         .folder()
-        .ifPresent(
-            folder ->
-                defaults.put(
-                    "inventory_dir", Value.text(templates.paths().absolute(folder).toString())));
+        .ifPresent(folder ->
+            defaults.put(
+                "inventory_dir", Value.text(templates.paths().absolute(folder).toString())));
     defaults.putAll(options.variables().defaults());
     return defaults;
   }

@@ -182,9 +182,8 @@ public final class TaskRunner {
   private List<HostRun> insideIncludes(TaskInstance instance, List<HostRun> on) {
     forEach(on, host -> context.expressions().beginIncludes(instance, host.vars()));
     return on.stream()
-        .filter(
-            host ->
-                !host.isUnreachable() && context.expressions().takesIncludes(instance, host.vars()))
+        .filter(host ->
+            !host.isUnreachable() && context.expressions().takesIncludes(instance, host.vars()))
         .toList();
   }
 
@@ -209,11 +208,10 @@ public final class TaskRunner {
             host,
             () ->
                 action(instance, host)
-                    .ifPresent(
-                        action ->
-                            byAction
-                                .computeIfAbsent(action, _ -> new ArrayList<>())
-                                .addAll(once ? hosts : List.of(host))));
+                    .ifPresent(action ->
+                        byAction
+                            .computeIfAbsent(action, _ -> new ArrayList<>())
+                            .addAll(once ? hosts : List.of(host))));
       } catch (BadInputException _) {
         invalid.add(host);
       }
@@ -241,11 +239,10 @@ public final class TaskRunner {
     }
     Optional<PlayAction> action =
         call.effects().stream()
-            .flatMap(
-                effect ->
-                    effect instanceof Effect.ControlPlay(PlayAction asked)
-                        ? Stream.of(asked)
-                        : Stream.empty())
+            .flatMap(effect ->
+                effect instanceof Effect.ControlPlay(PlayAction asked)
+                    ? Stream.of(asked)
+                    : Stream.empty())
             .findFirst();
     if (!isCertain && call.endsPlay()) {
       boolean endsAll =
@@ -315,9 +312,8 @@ public final class TaskRunner {
             .inherited()
             .options()
             .throttle()
-            .map(
-                value ->
-                    context.expressions().render(value, instance, on.getFirst().vars(), Map.of()))
+            .map(value ->
+                context.expressions().render(value, instance, on.getFirst().vars(), Map.of()))
             .filter(value -> value.toString().matches("[0-9]{1,6}"))
             .map(value -> Integer.parseInt(value.toString()))
             .orElse(0);

@@ -92,14 +92,13 @@ final class Answers {
   /** Adds the next events, if some arrive within a second; returns whether there were any. */
   boolean addTo(MergedEvents events) {
     Message message =
-        bus.ask(
-            () -> {
-              try {
-                return subscription.nextMessage(WAIT);
-              } catch (IllegalStateException e) {
-                throw new IOException(e);
-              }
-            });
+        bus.ask(() -> {
+          try {
+            return subscription.nextMessage(WAIT);
+          } catch (IllegalStateException e) {
+            throw new IOException(e);
+          }
+        });
     if (message == null) {
       renewIfBehind();
       return false;

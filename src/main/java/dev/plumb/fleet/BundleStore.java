@@ -54,11 +54,10 @@ record BundleStore(Bus bus, Path folder) {
   private byte[] fetch(SealedUnit unit) {
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
     try {
-      bus.ask(
-          () -> {
-            archive.reset();
-            return bus.bundles().get(unit.unit().run(), archive);
-          });
+      bus.ask(() -> {
+        archive.reset();
+        return bus.bundles().get(unit.unit().run(), archive);
+      });
     } catch (Bus.RefusedRequestException e) {
       throw new BadInputException(
           "Unit refused", "The broker has no files of the run: " + e.getMessage() + ".");
@@ -66,10 +65,9 @@ record BundleStore(Bus bus, Path folder) {
     return unit.key()
         .decrypt(archive.toByteArray(), "bundle")
         .filter(files -> Sha256.of(files).equals(unit.unit().bundle()))
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "Unit refused", "The broker has other files than the submitter sent."));
+        .orElseThrow(() ->
+            new BadInputException(
+                "Unit refused", "The broker has other files than the submitter sent."));
   }
 
   private void deleteUnused(Instant now) throws IOException {

@@ -98,11 +98,10 @@ final class Bus implements AutoCloseable {
 
   /** Returns an entry, if it exists. */
   Optional<KeyValueEntry> find(KeyValue bucket, String entry) {
-    return ask(
-        () ->
-            readsFromLeader()
-                ? findAtLeader(bucket.getBucketName(), entry)
-                : Optional.ofNullable(bucket.get(entry)));
+    return ask(() ->
+        readsFromLeader()
+            ? findAtLeader(bucket.getBucketName(), entry)
+            : Optional.ofNullable(bucket.get(entry)));
   }
 
   /** A configuration that forbids it also forbids workers to add replicas. */
@@ -191,10 +190,9 @@ final class Bus implements AutoCloseable {
   Map<String, Value.Entries> described(String entries) {
     Map<String, Value.Entries> found = new TreeMap<>();
     entries(alive(), entries)
-        .forEach(
-            entry ->
-                SignOfLife.read(entry)
-                    .ifPresent(description -> found.put(entry.getKey(), description)));
+        .forEach(entry ->
+            SignOfLife.read(entry)
+                .ifPresent(description -> found.put(entry.getKey(), description)));
     return found;
   }
 
@@ -280,11 +278,10 @@ final class Bus implements AutoCloseable {
   /** Confirms each command of {@code plumb fleet}, then passes on who sent it. */
   void onCommand(String subject, Consumer<String> action) {
     connection
-        .createDispatcher(
-            request -> {
-              reply(request, new byte[0]);
-              action.accept(new String(request.getData(), StandardCharsets.UTF_8));
-            })
+        .createDispatcher(request -> {
+          reply(request, new byte[0]);
+          action.accept(new String(request.getData(), StandardCharsets.UTF_8));
+        })
         .subscribe(subject);
   }
 

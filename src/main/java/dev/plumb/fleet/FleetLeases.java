@@ -66,11 +66,10 @@ final class FleetLeases implements HostLeases {
       int fence = (int) Math.max(Integer.parseInt(last[0]) + 1L, clock.instant().getEpochSecond());
       byte[] lease = Bytes.utf8(fence + " " + worker.key()).toArray();
       long revision =
-          bus.ask(
-              () ->
-                  entry.isEmpty()
-                      ? hosts.create(key(host), lease)
-                      : hosts.update(key(host), lease, entry.get().getRevision()));
+          bus.ask(() ->
+              entry.isEmpty()
+                  ? hosts.create(key(host), lease)
+                  : hosts.update(key(host), lease, entry.get().getRevision()));
       held.put(host, new Held(revision, fence));
       return new Lease(fence, Optional.empty());
     } catch (Bus.RefusedRequestException e) {

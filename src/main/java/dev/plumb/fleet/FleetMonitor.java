@@ -61,11 +61,9 @@ public final class FleetMonitor implements AutoCloseable {
   private List<Value.Entries> described(String entries, String field) {
     List<Value.Entries> all = new ArrayList<>();
     bus.described(entries)
-        .forEach(
-            (key, description) ->
-                all.add(
-                    described(
-                        field, key.split("\\.")[1], description, description.map().keySet())));
+        .forEach((key, description) ->
+            all.add(
+                described(field, key.split("\\.")[1], description, description.map().keySet())));
     return all;
   }
 

@@ -90,10 +90,9 @@ record SealedUnit(Unit unit, RunKey key, Map<String, Value> keys) {
     RunKey key =
         Optional.ofNullable(keys.get(worker.publicKey()))
             .flatMap(own -> RunKey.decrypt(own.toString(), worker))
-            .orElseThrow(
-                () ->
-                    refused(
-                        "The submitter had not listed this worker's key in fleet.workers when the run began."));
+            .orElseThrow(() ->
+                refused(
+                    "The submitter had not listed this worker's key in fleet.workers when the run began."));
     try {
       return new SealedUnit(
           fields

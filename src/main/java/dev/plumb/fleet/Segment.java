@@ -92,11 +92,10 @@ record Segment(int first, int end, Optional<String> undivided) {
       }
     }
     return first(tasks, task -> seesOthers(task, isCluster))
-        .or(
-            () ->
-                filesNameOthers || OTHER_HOSTS.matcher(Canonical.text(play)).find()
-                    ? Optional.of("variables of other hosts are used")
-                    : Optional.empty())
+        .or(() ->
+            filesNameOthers || OTHER_HOSTS.matcher(Canonical.text(play)).find()
+                ? Optional.of("variables of other hosts are used")
+                : Optional.empty())
         .map(reason -> new Bond(index, reason));
   }
 
@@ -161,11 +160,10 @@ record Segment(int first, int end, Optional<String> undivided) {
                     || TaskPotential.of(task).computesNames()
                     || TaskPotential.of(task).variables().stream()
                         // The later play gathers these facts again.
-                        .filter(
-                            name ->
-                                !(name.equals(HostVars.FACTS)
-                                    && task.has(TaskFlag.CHANGES_FACTS)
-                                    && later.gatherFacts()))
+                        .filter(name ->
+                            !(name.equals(HostVars.FACTS)
+                                && task.has(TaskFlag.CHANGES_FACTS)
+                                && later.gatherFacts()))
                         .anyMatch(name -> isNamed(name, text, texts))
                 ? "sets variables that the play \"" + later.name() + "\" may use"
                 : "");

@@ -172,13 +172,12 @@ final class SharedRun {
         Value.object(
             "parts",
             parts.stream()
-                .map(
-                    part ->
-                        Value.object(
-                            "zone",
-                            part.zone(),
-                            "hosts",
-                            part.hosts().stream().map(HostName::value).toList()))
+                .map(part ->
+                    Value.object(
+                        "zone",
+                        part.zone(),
+                        "hosts",
+                        part.hosts().stream().map(HostName::value).toList()))
                 .toList());
     String entry = entry(segments.size());
     byte[] encrypted = plan.key().encrypt(utf8(JsonWriter.write(json)), entry);
@@ -201,10 +200,9 @@ final class SharedRun {
 
   /** Ends a run for all workers. */
   static void end(Bus bus, String run) {
-    bus.ask(
-        () -> {
-          bus.runs().delete(run);
-          return true;
-        });
+    bus.ask(() -> {
+      bus.runs().delete(run);
+      return true;
+    });
   }
 }

@@ -74,11 +74,10 @@ final class SignOfLife implements AutoCloseable {
     byte[] sign = Bytes.utf8(JsonWriter.write(Value.map(description))).toArray();
     try {
       revision =
-          bus.ask(
-              () ->
-                  revision == 0
-                      ? bus.alive().create(key, sign)
-                      : bus.alive().update(key, sign, revision));
+          bus.ask(() ->
+              revision == 0
+                  ? bus.alive().create(key, sign)
+                  : bus.alive().update(key, sign, revision));
     } catch (Bus.RefusedRequestException e) {
       Optional<KeyValueEntry> found = bus.find(bus.alive(), key);
       // NATS 2.9 can lose a new entry just after its cluster has regained the majority. A run that
@@ -130,11 +129,10 @@ final class SignOfLife implements AutoCloseable {
     renewer.interrupt();
     try {
       renewer.join();
-      bus.ask(
-          () -> {
-            bus.alive().delete(key, revision);
-            return true;
-          });
+      bus.ask(() -> {
+        bus.alive().delete(key, revision);
+        return true;
+      });
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (BrokerLostException | Bus.RefusedRequestException _) {

@@ -169,11 +169,10 @@ public final class Submission implements AutoCloseable {
       }
     }
     events.end(!project.words().getFirst().equals("check"));
-    canceller.ifPresent(
-        who ->
-            out.accept(
-                new Event.Warned(
-                    Diagnostic.warning("Run cancelled", Place.NONE, "Cancelled by " + who + "."))));
+    canceller.ifPresent(who ->
+        out.accept(
+            new Event.Warned(
+                Diagnostic.warning("Run cancelled", Place.NONE, "Cancelled by " + who + "."))));
     return totals.end(Duration.ofNanos(System.nanoTime() - began), interrupts.get() > 0);
   }
 
@@ -225,10 +224,9 @@ public final class Submission implements AutoCloseable {
         && !events.ended().keySet().containsAll(units.keySet())) {
       out.accept(new Event.Warned(lost));
     }
-    units.forEach(
-        (unit, part) ->
-            totals.add(
-                part.hosts(), Optional.ofNullable(events.ended().get(unit)), interrupts.get() > 0));
+    units.forEach((unit, part) ->
+        totals.add(
+            part.hosts(), Optional.ofNullable(events.ended().get(unit)), interrupts.get() > 0));
   }
 
   private Diagnostic resumable() {

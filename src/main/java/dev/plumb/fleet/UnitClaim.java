@@ -52,9 +52,8 @@ final class UnitClaim {
   private State take(String worker, long revision) {
     byte[] claim = claim(worker);
     try {
-      bus.ask(
-          () ->
-              revision == 0 ? actions.create(unit, claim) : actions.update(unit, claim, revision));
+      bus.ask(() ->
+          revision == 0 ? actions.create(unit, claim) : actions.update(unit, claim, revision));
       return State.OWN;
     } catch (Bus.RefusedRequestException _) {
       // This request may have been repeated.

@@ -25,13 +25,12 @@ record UnitSender(Bus bus, Project project, SealedUnit plan, FleetKey submitter)
     List<Part> parts = new ArrayList<>();
     project
         .zones(hosts)
-        .forEach(
-            (zone, all) -> {
-              int size = segment.undivided().isPresent() ? all.size() : size(zone, all.size());
-              for (int from = 0; from < all.size(); from += size) {
-                parts.add(new Part(zone, all.subList(from, Math.min(all.size(), from + size))));
-              }
-            });
+        .forEach((zone, all) -> {
+          int size = segment.undivided().isPresent() ? all.size() : size(zone, all.size());
+          for (int from = 0; from < all.size(); from += size) {
+            parts.add(new Part(zone, all.subList(from, Math.min(all.size(), from + size))));
+          }
+        });
     return parts;
   }
 

@@ -1,21 +1,19 @@
 package dev.plumb.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.PrettyPrinter;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
 
 /** Writes a value as JSON, keys in the order of the mapping. */
 public final class JsonWriter {
@@ -39,14 +37,14 @@ public final class JsonWriter {
   public static String pretty(Value value) {
     Separators separators =
         Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+            .withObjectNameValueSpacing(Separators.Spacing.AFTER)
             .withObjectEmptySeparator("")
             .withArrayEmptySeparator("");
     return write(
             value,
             new DefaultPrettyPrinter(separators)
                 .withObjectIndenter(new DefaultIndenter("  ", "\n"))
-                .withArrayIndenter(DefaultPrettyPrinter.NopIndenter.instance),
+                .withArrayIndenter(DefaultPrettyPrinter.NopIndenter.instance()),
             false)
         + "\n";
   }
@@ -80,9 +78,8 @@ public final class JsonWriter {
               .collect(Collectors.joining(", ", "[", "]"));
       case Value.Entries entries ->
           entries.map().entrySet().stream()
-              .map(
-                  entry ->
-                      likePython(Value.text(entry.getKey())) + ": " + likePython(entry.getValue()))
+              .map(entry ->
+                  likePython(Value.text(entry.getKey())) + ": " + likePython(entry.getValue()))
               .collect(Collectors.joining(", ", "{", "}"));
       default ->
           write(value)
@@ -94,18 +91,20 @@ public final class JsonWriter {
 
   private static String write(Value value, @Nullable PrettyPrinter printer, boolean partly) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-      if (printer != null) {
-        json.setPrettyPrinter(printer);
-      }
+    ObjectWriteContext layout =
+        new ObjectWriteContext.Base() {
+          @Override
+          public @Nullable PrettyPrinter getPrettyPrinter() {
+            return printer;
+          }
+        };
+    try (JsonGenerator json = Jackson.newFactory().createGenerator(layout, text)) {
       write(json, value, partly);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return text.toString();
   }
 
-  private static void write(JsonGenerator json, Value value, boolean partly) throws IOException {
+  private static void write(JsonGenerator json, Value value, boolean partly) {
     switch (value) {
       case Value.Text text -> json.writeString(text.text());
       case Value.Num number -> json.writeNumber(number.toString());
@@ -121,7 +120,7 @@ public final class JsonWriter {
       case Value.Entries entries -> {
         json.writeStartObject();
         for (Map.Entry<String, Value> entry : entries.map().entrySet()) {
-          json.writeFieldName(entry.getKey());
+          json.writeName(entry.getKey());
           boolean secret = partly && Redaction.isSecret(entry.getKey(), entry.getValue());
           write(json, secret ? Value.text(Secret.MASK) : entry.getValue(), partly);
         }

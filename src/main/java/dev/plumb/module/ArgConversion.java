@@ -182,11 +182,10 @@ final class ArgConversion {
     if (text.matches("(\\d+(h|m|s|ms)){2,4}|\\d+ms")) {
       // As docker writes them: 1m30s.
       return Stream.of(text.split("(?<=\\D)(?=\\d)"))
-          .map(
-              part ->
-                  part.endsWith("ms")
-                      ? Duration.ofMillis(Long.parseLong(part.replace("ms", "")))
-                      : duration(Value.text(part)))
+          .map(part ->
+              part.endsWith("ms")
+                  ? Duration.ofMillis(Long.parseLong(part.replace("ms", "")))
+                  : duration(Value.text(part)))
           .reduce(Duration.ZERO, Duration::plus);
     }
     if (!DURATION.matcher(text).matches()) {

@@ -35,10 +35,9 @@ public final class ArgReader<S extends Record> {
         protected Boolean computeValue(Class<?> type) {
           return type.isRecord()
               && RecordComponents.of(type).stream()
-                  .allMatch(
-                      component ->
-                          component.isAnnotationPresent(Arg.class)
-                              || component.getType() == Language.class);
+                  .allMatch(component ->
+                      component.isAnnotationPresent(Arg.class)
+                          || component.getType() == Language.class);
         }
       };
 
@@ -287,10 +286,9 @@ public final class ArgReader<S extends Record> {
     Map<String, Value> given = new LinkedHashMap<>(entries.map());
     given
         .entrySet()
-        .removeIf(
-            arg ->
-                names.get(arg.getKey()) == null
-                    && context.render(arg.getValue()) instanceof Value.Null);
+        .removeIf(arg ->
+            names.get(arg.getKey()) == null
+                && context.render(arg.getValue()) instanceof Value.Null);
     names.removeRepeated(given, context);
     return new Value.Entries(given, entries.keyPlaces(), false, entries.place());
   }
@@ -305,11 +303,10 @@ public final class ArgReader<S extends Record> {
     Map<String, Value> named = new LinkedHashMap<>();
     entries
         .map()
-        .forEach(
-            (name, value) ->
-                named.put(
-                    context.render(new Value.Text(name, true, entries.keyPlace(name))).toString(),
-                    value));
+        .forEach((name, value) ->
+            named.put(
+                context.render(new Value.Text(name, true, entries.keyPlace(name))).toString(),
+                value));
     return new Value.Entries(named, entries.keyPlaces(), false, entries.place());
   }
 

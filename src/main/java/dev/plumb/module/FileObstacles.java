@@ -112,11 +112,10 @@ record FileObstacles(String attributes, String entry, String folder, Optional<Li
     List<MatchResult> missing = MISSING.matcher(reason).results().toList();
     return !missing.isEmpty()
         && missing.stream()
-            .allMatch(
-                thing ->
-                    thing.group(1).equals("program")
-                        ? earlier.mayProvideAnything()
-                        : earlier.provide(Resource.of(thing.group(1), thing.group(2))));
+            .allMatch(thing ->
+                thing.group(1).equals("program")
+                    ? earlier.mayProvideAnything()
+                    : earlier.provide(Resource.of(thing.group(1), thing.group(2))));
   }
 
   /**
@@ -163,10 +162,9 @@ record FileObstacles(String attributes, String entry, String folder, Optional<Li
 
   private static boolean createsFolders(Change change) {
     return change.steps().stream()
-        .anyMatch(
-            step ->
-                step instanceof Step.Run(Command command)
-                    && command.words().stream().anyMatch(CREATES_FOLDERS.asPredicate()));
+        .anyMatch(step ->
+            step instanceof Step.Run(Command command)
+                && command.words().stream().anyMatch(CREATES_FOLDERS.asPredicate()));
   }
 
   /** Returns whether a step makes an immutable file one that can be changed. */

@@ -66,10 +66,9 @@ final class LiteralContext implements ArgContext {
       case Value.Items items -> items.list().stream().anyMatch(LiteralContext::hasTemplate);
       case Value.Entries entries ->
           entries.map().entrySet().stream()
-              .anyMatch(
-                  entry ->
-                      entries.place().language().hasInterpolation(entry.getKey())
-                          || hasTemplate(entry.getValue()));
+              .anyMatch(entry ->
+                  entries.place().language().hasInterpolation(entry.getKey())
+                      || hasTemplate(entry.getValue()));
       case Value.Num _, Value.Bool _, Value.Null _, Value.Unknown _ -> false;
     };
   }

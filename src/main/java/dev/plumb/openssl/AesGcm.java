@@ -38,11 +38,10 @@ public final class AesGcm {
   }
 
   private void init(MemorySegment type, MemorySegment key, MemorySegment nonce) {
-    LibCrypto.require(
-        () ->
-            (int)
-                CipherFunctions.INIT.invokeExact(
-                    context, type, MemorySegment.NULL, key, nonce, encrypts));
+    LibCrypto.require(() ->
+        (int)
+            CipherFunctions.INIT.invokeExact(
+                context, type, MemorySegment.NULL, key, nonce, encrypts));
   }
 
   /**

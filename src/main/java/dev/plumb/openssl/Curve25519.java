@@ -55,11 +55,10 @@ public final class Curve25519 {
 
     @Override
     public void close() {
-      LibCrypto.call(
-          () -> {
-            destructor.invokeExact(address);
-            return address;
-          });
+      LibCrypto.call(() -> {
+        destructor.invokeExact(address);
+        return address;
+      });
     }
   }
 
@@ -102,10 +101,9 @@ public final class Curve25519 {
       MemorySegment result = MemorySegment.ofArray(shared);
       MemorySegment size = MemorySegment.ofArray(new long[] {KEY_SIZE});
       boolean isValid =
-          LibCrypto.call(
-              () ->
-                  (int) SET_PEER.invokeExact(exchange.address, other.address) == 1
-                      && (int) DERIVE.invokeExact(exchange.address, result, size) == 1);
+          LibCrypto.call(() ->
+              (int) SET_PEER.invokeExact(exchange.address, other.address) == 1
+                  && (int) DERIVE.invokeExact(exchange.address, result, size) == 1);
       return isValid ? Optional.of(shared) : Optional.empty();
     }
   }
@@ -134,12 +132,11 @@ public final class Curve25519 {
           () -> (int) INIT_VERIFY.invokeExact(digest.address, NULL, NULL, NULL, key.address));
       MemorySegment given = MemorySegment.ofArray(signature);
       MemorySegment signed = MemorySegment.ofArray(data);
-      return LibCrypto.call(
-          () ->
-              (int)
-                      VERIFY.invokeExact(
-                          digest.address, given, given.byteSize(), signed, signed.byteSize())
-                  == 1);
+      return LibCrypto.call(() ->
+          (int)
+                  VERIFY.invokeExact(
+                      digest.address, given, given.byteSize(), signed, signed.byteSize())
+              == 1);
     }
   }
 

@@ -50,11 +50,10 @@ final class LibCrypto {
     return context.reinterpret(
         Arena.ofAuto(),
         address ->
-            call(
-                () -> {
-                  destructor.invokeExact(address);
-                  return address;
-                }));
+            call(() -> {
+              destructor.invokeExact(address);
+              return address;
+            }));
   }
 
   static <T> T call(Call<T> call) {

@@ -50,10 +50,8 @@ final class OpenSslChaChaPoly implements ChaChaPoly {
 
   private static void init(
       MemorySegment context, MemorySegment type, MemorySegment key, MemorySegment start) {
-    LibCrypto.require(
-        () ->
-            (int)
-                CipherFunctions.INIT.invokeExact(context, type, MemorySegment.NULL, key, start, 1));
+    LibCrypto.require(() ->
+        (int) CipherFunctions.INIT.invokeExact(context, type, MemorySegment.NULL, key, start, 1));
   }
 
   @Override
@@ -64,22 +62,21 @@ final class OpenSslChaChaPoly implements ChaChaPoly {
     MemorySegment packet = MemorySegment.ofArray(data).asSlice(offset, length);
     MemorySegment result = MemorySegment.ofArray(tag);
     MemorySegment made =
-        LibCrypto.call(
-            () ->
-                (MemorySegment)
-                    MAC.invokeExact(
-                        none,
-                        POLY1305,
-                        none,
-                        none,
-                        none,
-                        keyPart,
-                        (long) KEY_SIZE,
-                        packet,
-                        (long) length,
-                        result,
-                        (long) TAG_SIZE,
-                        none));
+        LibCrypto.call(() ->
+            (MemorySegment)
+                MAC.invokeExact(
+                    none,
+                    POLY1305,
+                    none,
+                    none,
+                    none,
+                    keyPart,
+                    (long) KEY_SIZE,
+                    packet,
+                    (long) length,
+                    result,
+                    (long) TAG_SIZE,
+                    none));
     LibCrypto.require(() -> made.equals(none) ? 0 : 1);
     return tag;
   }

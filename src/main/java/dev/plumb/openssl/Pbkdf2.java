@@ -31,18 +31,17 @@ final class Pbkdf2 {
     byte[] key = new byte[length];
     MemorySegment digest = LibCrypto.call(() -> (MemorySegment) SHA256.invokeExact());
     int status =
-        LibCrypto.call(
-            () ->
-                (int)
-                    DERIVE.invokeExact(
-                        MemorySegment.ofArray(password),
-                        password.length,
-                        MemorySegment.ofArray(salt),
-                        salt.length,
-                        iterations,
-                        digest,
-                        length,
-                        MemorySegment.ofArray(key)));
+        LibCrypto.call(() ->
+            (int)
+                DERIVE.invokeExact(
+                    MemorySegment.ofArray(password),
+                    password.length,
+                    MemorySegment.ofArray(salt),
+                    salt.length,
+                    iterations,
+                    digest,
+                    length,
+                    MemorySegment.ofArray(key)));
     return status == 1 ? Optional.of(key) : Optional.empty();
   }
 }

@@ -211,14 +211,13 @@ public record ProcessEnvironment(
     @Override
     public Optional<String> prompt(String text, boolean hidden) {
       return console()
-          .map(
-              console -> {
-                if (!hidden) {
-                  return Optional.ofNullable(console.readLine("%s", text)).orElse("");
-                }
-                char[] typed = console.readPassword("%s", text);
-                return typed == null ? "" : new String(typed);
-              });
+          .map(console -> {
+            if (!hidden) {
+              return Optional.ofNullable(console.readLine("%s", text)).orElse("");
+            }
+            char[] typed = console.readPassword("%s", text);
+            return typed == null ? "" : new String(typed);
+          });
     }
   }
 
@@ -231,13 +230,12 @@ public record ProcessEnvironment(
     return prompter
         .prompt(text, true)
         .map(Secret::of)
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "No terminal to ask on",
-                    "The options -k, -K and -J ask for a password, but there is no terminal to"
-                        + " type it on. Log in with a key, and set ansible_become_password in"
-                        + " an encrypted file."));
+        .orElseThrow(() ->
+            new BadInputException(
+                "No terminal to ask on",
+                "The options -k, -K and -J ask for a password, but there is no terminal to"
+                    + " type it on. Log in with a key, and set ansible_become_password in"
+                    + " an encrypted file."));
   }
 
   /** Reads standard input to its end, but at most a number of bytes. */

@@ -87,11 +87,10 @@ public final class AnnotationReport extends FileReport {
     ended.outages().stream()
         .map(Outage::problem)
         .filter(problem -> !problem.isError())
-        .forEach(
-            problem ->
-                all.add(
-                    new Annotation(
-                        Status.CHANGED, problem.place(), problem.summary(), problem.detail())));
+        .forEach(problem ->
+            all.add(
+                new Annotation(
+                    Status.CHANGED, problem.place(), problem.summary(), problem.detail())));
     String text =
         switch (style) {
           case GITHUB -> all.stream().map(AnnotationReport::github).collect(Collectors.joining());

@@ -60,10 +60,9 @@ public final class EffectSummary implements EventSink {
     lines.addAll(
         limited(
             unstated.entrySet().stream()
-                .map(
-                    task ->
-                        "may restart, stop, remove or replace something on %s: %s"
-                            .formatted(names(task.getValue()), task.getKey()))
+                .map(task ->
+                    "may restart, stop, remove or replace something on %s: %s"
+                        .formatted(names(task.getValue()), task.getKey()))
                 .toList(),
             "may restart, stop, remove or replace"));
     return lines;
@@ -84,14 +83,13 @@ public final class EffectSummary implements EventSink {
 
   private static List<String> lines(Map<HostEffect, Set<HostName>> effects, boolean areCertain) {
     Map<HostEffect.Kind, List<String>> byKind = new EnumMap<>(HostEffect.Kind.class);
-    effects.forEach(
-        (effect, hosts) ->
-            byKind
-                .computeIfAbsent(effect.kind(), _ -> new ArrayList<>())
-                .add(
-                    effect.describe(areCertain)
-                        + (effect.object().isEmpty() ? " " : " on ")
-                        + names(hosts)));
+    effects.forEach((effect, hosts) ->
+        byKind
+            .computeIfAbsent(effect.kind(), _ -> new ArrayList<>())
+            .add(
+                effect.describe(areCertain)
+                    + (effect.object().isEmpty() ? " " : " on ")
+                    + names(hosts)));
     List<String> lines = new ArrayList<>();
     byKind.forEach(
         (kind, all) -> lines.addAll(limited(all, areCertain ? kind + "s" : "may " + kind)));

@@ -33,13 +33,12 @@ public final class EqualResults {
     public Optional<Diagnostic> problem() {
       return result
           .problem()
-          .map(
-              found ->
-                  hosts.size() > 1 && name(result).matcher(found.detail()).find()
-                      ? found.withDetail(
-                          "%s\n\nThis is the error of %s. The errors of the other hosts name them instead."
-                              .formatted(found.detail(), result.host()))
-                      : found);
+          .map(found ->
+              hosts.size() > 1 && name(result).matcher(found.detail()).find()
+                  ? found.withDetail(
+                      "%s\n\nThis is the error of %s. The errors of the other hosts name them instead."
+                          .formatted(found.detail(), result.host()))
+                  : found);
     }
   }
 
@@ -79,11 +78,10 @@ public final class EqualResults {
       Stream<TaskResult> results, Function<TaskResult, List<Object>> key) {
     // A loop may have equal items, so a host can be in a group several times.
     Map<List<Object>, LinkedHashMap<HostName, TaskResult>> groups = new LinkedHashMap<>();
-    results.forEach(
-        result ->
-            groups
-                .computeIfAbsent(key.apply(result), _ -> new LinkedHashMap<>())
-                .putIfAbsent(result.host(), result));
+    results.forEach(result ->
+        groups
+            .computeIfAbsent(key.apply(result), _ -> new LinkedHashMap<>())
+            .putIfAbsent(result.host(), result));
     return groups.values().stream()
         .map(equal -> new Group(equal.firstEntry().getValue(), List.copyOf(equal.keySet())))
         .toList();

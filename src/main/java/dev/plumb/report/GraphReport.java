@@ -141,25 +141,21 @@ public final class GraphReport extends FileReport {
     StringBuilder text = new StringBuilder("graph plumb {\n  rankdir=LR;\n  node [shape=box];\n");
     graph
         .hosts()
-        .forEach(
-            (host, status) ->
-                text.append(
-                    "  %s [color=\"%s\"];\n".formatted(quoted(host.value()), color(status))));
+        .forEach((host, status) ->
+            text.append("  %s [color=\"%s\"];\n".formatted(quoted(host.value()), color(status))));
     graph
         .clusters()
-        .forEach(
-            (name, hosts) -> {
-              text.append("  %s [shape=ellipse];\n".formatted(quoted(name)));
-              hosts.forEach(
-                  (host, member) ->
-                      text.append(
-                          "  %s -- %s [color=\"%s\", label=\"%s\"];\n"
-                              .formatted(
-                                  quoted(name),
-                                  quoted(host.value()),
-                                  color(member.status()),
-                                  member.status())));
-            });
+        .forEach((name, hosts) -> {
+          text.append("  %s [shape=ellipse];\n".formatted(quoted(name)));
+          hosts.forEach((host, member) ->
+              text.append(
+                  "  %s -- %s [color=\"%s\", label=\"%s\"];\n"
+                      .formatted(
+                          quoted(name),
+                          quoted(host.value()),
+                          color(member.status()),
+                          member.status())));
+        });
     return text.append("}\n").toString();
   }
 
@@ -177,17 +173,15 @@ public final class GraphReport extends FileReport {
     Map<List<Object>, List<HostName>> equal = new LinkedHashMap<>();
     graph
         .hosts()
-        .forEach(
-            (host, status) -> {
-              List<Object> looks = new ArrayList<>(List.of(status));
-              graph
-                  .clusters()
-                  .values()
-                  .forEach(
-                      members ->
-                          looks.add(Optional.ofNullable(members.get(host)).map(Member::status)));
-              equal.computeIfAbsent(looks, _ -> new ArrayList<>()).add(host);
-            });
+        .forEach((host, status) -> {
+          List<Object> looks = new ArrayList<>(List.of(status));
+          graph
+              .clusters()
+              .values()
+              .forEach(
+                  members -> looks.add(Optional.ofNullable(members.get(host)).map(Member::status)));
+          equal.computeIfAbsent(looks, _ -> new ArrayList<>()).add(host);
+        });
     List<List<HostName>> boxes = new ArrayList<>(equal.values());
     boxes.sort(Comparator.comparing(box -> graph.hosts().get(box.getFirst()) == Status.OK));
     text = mermaid(graph, boxes);
@@ -240,9 +234,8 @@ public final class GraphReport extends FileReport {
             .formatted(left(hosts.size()), top(graph.clusters().size() + 1)));
     graph
         .hosts()
-        .forEach(
-            (host, status) ->
-                box(host.value(), host + ": " + status, status, hosts.indexOf(host), 0, text));
+        .forEach((host, status) ->
+            box(host.value(), host + ": " + status, status, hosts.indexOf(host), 0, text));
     int row = 1;
     for (Map.Entry<String, Map<HostName, Member>> cluster : graph.clusters().entrySet()) {
       text.append(label(cluster.getKey(), NAME_WIDTH, 10, row));

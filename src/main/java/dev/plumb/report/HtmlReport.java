@@ -1,7 +1,5 @@
 package dev.plumb.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
@@ -26,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
 
 /**
  * A run as one self-contained HTML page. The page holds the run as JSON, which its script shows;
@@ -67,7 +67,8 @@ public final class HtmlReport extends FileReport {
       page = new String(Objects.requireNonNull(template).readAllBytes(), StandardCharsets.UTF_8);
     }
     StringWriter data = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(data)) {
+    try (JsonGenerator json =
+        ReportJson.FACTORY.createGenerator(ObjectWriteContext.empty(), data)) {
       write(run, ended, json);
     }
     // No text can end the script element that holds the data.
@@ -78,7 +79,7 @@ public final class HtmlReport extends FileReport {
     out.write(page.substring(at + "@DATA@".length()).getBytes(StandardCharsets.UTF_8));
   }
 
-  private void write(RunRecord run, Event.RunEnded ended, JsonGenerator json) throws IOException {
+  private void write(RunRecord run, Event.RunEnded ended, JsonGenerator json) {
     List<HostName> hosts = List.copyOf(ended.hosts().keySet());
     Map<HostName, Integer> numbers = new LinkedHashMap<>();
     hosts.forEach(host -> numbers.put(host, numbers.size()));
@@ -97,11 +98,11 @@ public final class HtmlReport extends FileReport {
       groups.add(result);
     }
     json.writeStartObject();
-    json.writeStringField("mode", run.started().mode());
-    json.writeStringField("sentence", sentence(run, ended));
+    json.writeStringProperty("mode", run.started().mode());
+    json.writeStringProperty("sentence", sentence(run, ended));
     ReportJson.seconds(json, ended.duration());
     writeTexts(json, "about", about(run, ended));
-    json.writeArrayFieldStart("hosts");
+    json.writeArrayPropertyStart("hosts");
     for (Map.Entry<HostName, HostSummary> host : ended.hosts().entrySet()) {
       writeHost(json, host.getKey(), host.getValue());
     }
@@ -111,29 +112,29 @@ public final class HtmlReport extends FileReport {
     if (!ended.outages().isEmpty()) {
       writeTexts(json, "outages", ended.outages().stream().map(Outage::explain).toList());
     }
-    json.writeArrayFieldStart("results");
+    json.writeArrayPropertyStart("results");
     for (EqualResults.Group group : groups.take()) {
       List<String> lines = lines(group);
       if (!lines.isEmpty() || Markup.isNotable(group.result())) {
         json.writeRaw('\n');
         json.writeStartObject();
-        json.writeNumberField(
+        json.writeNumberProperty(
             "task", Objects.requireNonNull(tasks.get(key(group.result()))).number());
         if (group.result().item().isPresent()) {
-          json.writeStringField("item", group.result().item().get());
+          json.writeStringProperty("item", group.result().item().get());
         }
         if (!group.result().label().equals(group.result().title())) {
-          json.writeStringField("label", group.result().label());
+          json.writeStringProperty("label", group.result().label());
         }
         if (!group.arrow().isEmpty()) {
-          json.writeStringField("delegate", group.result().target().value());
+          json.writeStringProperty("delegate", group.result().target().value());
         }
-        json.writeStringField("status", status(group.result()));
+        json.writeStringProperty("status", status(group.result()));
         Origin origin = origin(group.result());
         if (origin != Origin.NONE) {
-          json.writeStringField("origin", origin.text());
+          json.writeStringProperty("origin", origin.text());
         }
-        json.writeStringField("hosts", ranges(group.hosts(), numbers));
+        json.writeStringProperty("hosts", ranges(group.hosts(), numbers));
         writeTexts(json, "lines", lines);
         json.writeEndObject();
       }
@@ -183,11 +184,10 @@ public final class HtmlReport extends FileReport {
     }
   }
 
-  private static void writeHost(JsonGenerator json, HostName name, HostSummary counts)
-      throws IOException {
+  private static void writeHost(JsonGenerator json, HostName name, HostSummary counts) {
     json.writeStartObject();
-    json.writeStringField("name", name.value());
-    json.writeArrayFieldStart("counts");
+    json.writeStringProperty("name", name.value());
+    json.writeArrayPropertyStart("counts");
     for (int count :
         new int[] {
           counts.ok(),
@@ -201,38 +201,36 @@ public final class HtmlReport extends FileReport {
       json.writeNumber(count);
     }
     json.writeEndArray();
-    json.writeStringField(
+    json.writeStringProperty(
         "note", counts.unreachable() ? "unreachable" : counts.locked() ? "locked" : "");
     json.writeEndObject();
   }
 
-  private static void writeTasks(JsonGenerator json, RunRecord run, Map<List<Object>, Row> tasks)
-      throws IOException {
+  private static void writeTasks(JsonGenerator json, RunRecord run, Map<List<Object>, Row> tasks) {
     long[] slowest = new long[tasks.size()];
     for (TaskResult result : run.results()) {
       int task = Objects.requireNonNull(tasks.get(key(result))).number();
       slowest[task] = Math.max(slowest[task], result.duration().toMillis());
     }
-    json.writeArrayFieldStart("tasks");
+    json.writeArrayPropertyStart("tasks");
     for (Row task : tasks.values()) {
       json.writeRaw('\n');
       json.writeStartObject();
-      json.writeStringField("play", task.first().play());
-      json.writeStringField("name", task.first().task());
-      json.writeStringField("module", task.first().module());
-      json.writeStringField(
+      json.writeStringProperty("play", task.first().play());
+      json.writeStringProperty("name", task.first().task());
+      json.writeStringProperty("module", task.first().module());
+      json.writeStringProperty(
           "at",
           task.first().place() + task.first().role().map(role -> ", role " + role).orElse(""));
-      json.writeNumberField("seconds", slowest[task.number()] / 1000.0);
-      json.writeStringField("cells", task.cells().toString());
+      json.writeNumberProperty("seconds", slowest[task.number()] / 1000.0);
+      json.writeStringProperty("cells", task.cells().toString());
       json.writeEndObject();
     }
     json.writeEndArray();
   }
 
-  private static void writeTexts(JsonGenerator json, String name, List<String> texts)
-      throws IOException {
-    json.writeArrayFieldStart(name);
+  private static void writeTexts(JsonGenerator json, String name, List<String> texts) {
+    json.writeArrayPropertyStart(name);
     for (String text : texts) {
       json.writeString(text);
     }

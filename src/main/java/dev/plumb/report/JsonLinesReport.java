@@ -1,7 +1,5 @@
 package dev.plumb.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
@@ -16,11 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.function.ToIntFunction;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
 
 /** The events of a run, one JSON object per line, each written at once. */
 public final class JsonLinesReport implements EventSink {
-
-  private static final JsonFactory JSON = new JsonFactory();
 
   private final Writer out;
   private final String name;
@@ -102,9 +100,10 @@ public final class JsonLinesReport implements EventSink {
   public void accept(Event event) {
     StringWriter line = new StringWriter();
     try {
-      try (JsonGenerator json = JSON.createGenerator(line)) {
+      try (JsonGenerator json =
+          ReportJson.FACTORY.createGenerator(ObjectWriteContext.empty(), line)) {
         json.writeStartObject();
-        json.writeStringField("time", ReportJson.time(clock.instant()));
+        json.writeStringProperty("time", ReportJson.time(clock.instant()));
         if (!write(event, json)) {
           return;
         }
@@ -118,14 +117,14 @@ public final class JsonLinesReport implements EventSink {
   }
 
   /** Writes the fields of an event; returns false if it has none. */
-  private boolean write(Event event, JsonGenerator json) throws IOException {
+  private boolean write(Event event, JsonGenerator json) {
     switch (event) {
       case Event.RunStarted started -> {
-        json.writeStringField("event", "run_started");
-        json.writeStringField("id", started.id());
-        json.writeStringField("mode", started.mode());
-        json.writeStringField("started", ReportJson.time(started.startedAt()));
-        json.writeStringField("plumb", version);
+        json.writeStringProperty("event", "run_started");
+        json.writeStringProperty("id", started.id());
+        json.writeStringProperty("mode", started.mode());
+        json.writeStringProperty("started", ReportJson.time(started.startedAt()));
+        json.writeStringProperty("plumb", version);
       }
       case Event.PlayStarted play -> {
         start("play_started", "play", play.play(), play.place(), json);
@@ -133,58 +132,57 @@ public final class JsonLinesReport implements EventSink {
       }
       case Event.TaskStarted task -> {
         start("task_started", "task", task.task(), task.place(), json);
-        json.writeStringField("module", task.module());
+        json.writeStringProperty("module", task.module());
       }
       case Event.TaskEnded ended -> {
         if (!run.isRow(ended) && !complete) {
           return false;
         }
-        json.writeStringField("event", "task_ended");
+        json.writeStringProperty("event", "task_ended");
         if (complete && ended.isItem()) {
-          json.writeBooleanField("is_item", true);
+          json.writeBooleanProperty("is_item", true);
         }
         ReportJson.taskFields(json, ended.result());
         ReportJson.detailFields(json, ended.result());
       }
       case Event.LeftoversFound found -> {
-        json.writeStringField("event", "leftovers_found");
+        json.writeStringProperty("event", "leftovers_found");
         ReportJson.leftovers(json, found.leftovers());
       }
       case Event.Validated(var validations) -> {
-        json.writeStringField("event", "validated");
+        json.writeStringProperty("event", "validated");
         ReportJson.validations(json, validations);
       }
       case Event.Warned warned -> {
-        json.writeStringField("event", "warned");
-        json.writeStringField("message", ReportJson.text(warned.warning()));
+        json.writeStringProperty("event", "warned");
+        json.writeStringProperty("message", ReportJson.text(warned.warning()));
         if (complete) {
           ReportJson.problem(json, warned.warning());
         }
       }
       case Event.RunEnded ended -> {
-        json.writeStringField("event", "run_ended");
+        json.writeStringProperty("event", "run_ended");
         ReportJson.endFields(json, ended, exitStatus.applyAsInt(ended));
         ReportJson.unfinishedHosts(json, ended);
-        json.writeBooleanField("interrupted", ended.interrupted());
+        json.writeBooleanProperty("interrupted", ended.interrupted());
         ReportJson.hosts(json, ended);
       }
       case Event.HostBusy busy -> {
         if (!complete) {
           return false;
         }
-        json.writeStringField("event", "host_busy");
-        json.writeStringField("host", busy.host().value());
-        json.writeStringField("doing", busy.doing());
+        json.writeStringProperty("event", "host_busy");
+        json.writeStringProperty("host", busy.host().value());
+        json.writeStringProperty("doing", busy.doing());
       }
     }
     return true;
   }
 
-  private static void start(String event, String key, String name, Place at, JsonGenerator json)
-      throws IOException {
-    json.writeStringField("event", event);
-    json.writeStringField(key, name);
-    json.writeStringField("at", at.toString());
+  private static void start(String event, String key, String name, Place at, JsonGenerator json) {
+    json.writeStringProperty("event", event);
+    json.writeStringProperty(key, name);
+    json.writeStringProperty("at", at.toString());
   }
 
   private static UncheckedIOException writeFailed(String name, IOException e) {

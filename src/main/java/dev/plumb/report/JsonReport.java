@@ -1,7 +1,5 @@
 package dev.plumb.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.value.Redaction;
@@ -9,6 +7,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.function.ToIntFunction;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** A run as one JSON document. */
 public final class JsonReport extends FileReport {
@@ -31,21 +34,27 @@ public final class JsonReport extends FileReport {
 
   @Override
   void write(RunRecord run, Event.RunEnded ended, OutputStream out) throws IOException {
-    try (JsonGenerator json = new JsonFactory().createGenerator(out)) {
-      json.useDefaultPrettyPrinter();
+    ObjectWriteContext layout =
+        new ObjectWriteContext.Base() {
+          @Override
+          public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter();
+          }
+        };
+    try (JsonGenerator json = ReportJson.FACTORY.createGenerator(layout, out)) {
       json.writeStartObject();
-      json.writeObjectFieldStart("run");
-      json.writeStringField("id", run.started().id());
-      json.writeStringField("mode", run.started().mode());
-      json.writeStringField("started", ReportJson.time(run.started().startedAt()));
+      json.writeObjectPropertyStart("run");
+      json.writeStringProperty("id", run.started().id());
+      json.writeStringProperty("mode", run.started().mode());
+      json.writeStringProperty("started", ReportJson.time(run.started().startedAt()));
       ReportJson.endFields(json, ended, exitStatus.applyAsInt(ended));
-      json.writeStringField("plumb", version);
+      json.writeStringProperty("plumb", version);
       ReportJson.unfinishedHosts(json, ended);
       json.writeEndObject();
       ReportJson.hosts(json, ended);
       ReportJson.leftovers(json, run.leftovers());
       ReportJson.validations(json, run.validations());
-      json.writeArrayFieldStart("tasks");
+      json.writeArrayPropertyStart("tasks");
       for (TaskResult result : run.results()) {
         json.writeStartObject();
         ReportJson.taskFields(json, result);
@@ -54,6 +63,8 @@ public final class JsonReport extends FileReport {
       json.writeEndArray();
       json.writeEndObject();
       json.writeRaw('\n');
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
   }
 }

@@ -156,27 +156,24 @@ public final class MarkdownReport extends FileReport {
     if (!test.newSources().isEmpty()) {
       page.begin(fixed("\n<p><b>" + Markup.escape(test.newSourcesSentence()) + "</b></p>\n"));
     }
-    page.begin(
-        (_, repeats) ->
-            test.edits().isEmpty()
-                ? "\nThe change adds or edits no task, template, file or variable.\n"
-                : list("The change edits", repeats.lines(test.edits())));
+    page.begin((_, repeats) ->
+        test.edits().isEmpty()
+            ? "\nThe change adds or edits no task, template, file or variable.\n"
+            : list("The change edits", repeats.lines(test.edits())));
     Map<Boolean, List<TaskResult>> byRoutine =
         run.results().stream()
             .collect(
-                Collectors.partitioningBy(
-                    result ->
-                        result.problem().isEmpty() && test.routine().contains(result.place())));
+                Collectors.partitioningBy(result ->
+                    result.problem().isEmpty() && test.routine().contains(result.place())));
     List<Part> folded = new ArrayList<>();
     sections(run, ended, byRoutine.getOrDefault(false, List.of()))
-        .forEach(
-            (section, texts) -> {
-              if (section == Section.NOT_TESTED || section == Section.NOT_VALIDATED) {
-                fold(section.title(), texts, folded);
-              } else {
-                add(section, texts, page);
-              }
-            });
+        .forEach((section, texts) -> {
+          if (section == Section.NOT_TESTED || section == Section.NOT_VALIDATED) {
+            fold(section.title(), texts, folded);
+          } else {
+            add(section, texts, page);
+          }
+        });
     if (!test.lacks().isEmpty()) {
       page.add((_, repeats) -> list("The twins lack", repeats.lines(test.lacks())));
     }
@@ -263,14 +260,11 @@ public final class MarkdownReport extends FileReport {
 
   private static List<Entry> paragraphs(List<Diagnostic> notes) {
     return notes.stream()
-        .map(
-            note ->
-                paragraph(
-                    "",
-                    note.detail(),
-                    note.place().known()
-                        ? " (" + Markup.escape(note.place().toString()) + ")"
-                        : ""))
+        .map(note ->
+            paragraph(
+                "",
+                note.detail(),
+                note.place().known() ? " (" + Markup.escape(note.place().toString()) + ")" : ""))
         .toList();
   }
 
@@ -284,12 +278,11 @@ public final class MarkdownReport extends FileReport {
     boolean many = ended.hosts().size() > MAX_HOSTS;
     ended
         .hosts()
-        .forEach(
-            (host, counts) -> {
-              if (!many || !isInSync(counts)) {
-                page.append(row(host.value(), counts));
-              }
-            });
+        .forEach((host, counts) -> {
+          if (!many || !isInSync(counts)) {
+            page.append(row(host.value(), counts));
+          }
+        });
     addDelegates(run, page);
     long inSync = ended.hosts().values().stream().filter(MarkdownReport::isInSync).count();
     if (many && inSync > 0) {
@@ -305,22 +298,21 @@ public final class MarkdownReport extends FileReport {
         run.results().stream()
             .filter(result -> result.scope().delegate().isPresent())
             .collect(Collectors.groupingBy(TaskResult::target, TreeMap::new, Collectors.toList()));
-    delegated.forEach(
-        (target, results) -> {
-          if (results.stream().anyMatch(Markup::isNotable)) {
-            page.append(
-                "| %s | %d | %d | %d | %d | %d | %d | delegated by %s |\n"
-                    .formatted(
-                        cell(target.value()),
-                        tasks(results, Status.OK),
-                        tasks(results, Status.CHANGED),
-                        tasks(results, Status.UNKNOWN),
-                        tasks(results, Status.SKIPPED),
-                        tasks(results, Status.FAILED),
-                        tasks(results, Status.REFUSED),
-                        cell(who(results.stream().map(TaskResult::host).distinct().toList()))));
-          }
-        });
+    delegated.forEach((target, results) -> {
+      if (results.stream().anyMatch(Markup::isNotable)) {
+        page.append(
+            "| %s | %d | %d | %d | %d | %d | %d | delegated by %s |\n"
+                .formatted(
+                    cell(target.value()),
+                    tasks(results, Status.OK),
+                    tasks(results, Status.CHANGED),
+                    tasks(results, Status.UNKNOWN),
+                    tasks(results, Status.SKIPPED),
+                    tasks(results, Status.FAILED),
+                    tasks(results, Status.REFUSED),
+                    cell(who(results.stream().map(TaskResult::host).distinct().toList()))));
+      }
+    });
   }
 
   /** Counts the items of a loop as one, as the other rows do. */
@@ -342,11 +334,10 @@ public final class MarkdownReport extends FileReport {
     AlreadyShown shown = new AlreadyShown();
     ReviewOrder.of(results).stream()
         .sorted(Comparator.comparing(group -> Section.of(group.result())))
-        .forEach(
-            group ->
-                sections
-                    .computeIfAbsent(Section.of(group.result()), _ -> new ArrayList<>())
-                    .add(entry(group, shown)));
+        .forEach(group ->
+            sections
+                .computeIfAbsent(Section.of(group.result()), _ -> new ArrayList<>())
+                .add(entry(group, shown)));
     sections.put(
         Section.NOT_VALIDATED,
         byText(

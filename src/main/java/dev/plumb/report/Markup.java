@@ -14,21 +14,20 @@ final class Markup {
   static String escape(String text) {
     StringBuilder escaped = new StringBuilder();
     text.codePoints()
-        .forEach(
-            c -> {
-              switch (c) {
-                case '&' -> escaped.append("&amp;");
-                case '<' -> escaped.append("&lt;");
-                case '>' -> escaped.append("&gt;");
-                case '"' -> escaped.append("&quot;");
-                case '\n', '\t' -> escaped.append((char) c);
-                default -> {
-                  if (c >= 0x20 && c != 0xFFFE && c != 0xFFFF && !(c >= 0xD800 && c < 0xE000)) {
-                    escaped.appendCodePoint(c);
-                  }
-                }
+        .forEach(c -> {
+          switch (c) {
+            case '&' -> escaped.append("&amp;");
+            case '<' -> escaped.append("&lt;");
+            case '>' -> escaped.append("&gt;");
+            case '"' -> escaped.append("&quot;");
+            case '\n', '\t' -> escaped.append((char) c);
+            default -> {
+              if (c >= 0x20 && c != 0xFFFE && c != 0xFFFF && !(c >= 0xD800 && c < 0xE000)) {
+                escaped.appendCodePoint(c);
               }
-            });
+            }
+          }
+        });
     return escaped.toString();
   }
 
@@ -58,11 +57,10 @@ final class Markup {
     lines.addAll(shown.lastApplied(result));
     group
         .problem()
-        .ifPresent(
-            problem -> {
-              lines.add(problem.summary());
-              problem.detail().lines().forEach(lines::add);
-            });
+        .ifPresent(problem -> {
+          lines.add(problem.summary());
+          problem.detail().lines().forEach(lines::add);
+        });
     if (result.problem().isEmpty()) {
       result.message().ifPresent(message -> message.lines().forEach(lines::add));
     }

@@ -82,9 +82,8 @@ public final class RecordedEvents {
   private Optional<Timed> event() {
     try {
       return known()
-          .map(
-              event ->
-                  new Timed(event, optional("time").map(Instant::parse).orElse(Instant.EPOCH)));
+          .map(event ->
+              new Timed(event, optional("time").map(Instant::parse).orElse(Instant.EPOCH)));
     } catch (IllegalArgumentException | DateTimeException | ClassCastException _) {
       return Optional.empty();
     }
@@ -121,12 +120,11 @@ public final class RecordedEvents {
                   undone(),
                   list("not_undone").stream()
                       .map(each -> new RecordedEvents(((Value.Entries) each).map()))
-                      .map(
-                          each ->
-                              new NotUndone(
-                                  new HostName(each.text("host")),
-                                  each.text("reason"),
-                                  each.text("run")))
+                      .map(each ->
+                          new NotUndone(
+                              new HostName(each.text("host")),
+                              each.text("reason"),
+                              each.text("run")))
                       .toList(),
                   list("outages").stream()
                       .map(each -> new RecordedEvents(((Value.Entries) each).map()).outage())
@@ -170,26 +168,20 @@ public final class RecordedEvents {
   private List<HostEffect> effects() {
     return list("effects").stream()
         .map(each -> new RecordedEvents(((Value.Entries) each).map()))
-        .flatMap(
-            each ->
-                each
-                    .constant("kind", HostEffect.Kind.values())
-                    .map(
-                        kind ->
-                            new HostEffect(kind, each.text("object"), each.optional("receiver")))
-                    .stream())
+        .flatMap(each ->
+            each
+                .constant("kind", HostEffect.Kind.values())
+                .map(kind -> new HostEffect(kind, each.text("object"), each.optional("receiver")))
+                .stream())
         .toList();
   }
 
   private Optional<ResultCause> cause() {
     return constant("cause_kind", ResultCause.Kind.values())
         .or(this::causeByWords)
-        .map(
-            kind ->
-                new ResultCause(
-                    kind,
-                    optional("cause_task"),
-                    optional("cause").flatMap(_ -> optional("message"))));
+        .map(kind ->
+            new ResultCause(
+                kind, optional("cause_task"), optional("cause").flatMap(_ -> optional("message"))));
   }
 
   /** Versions before 0.6.0 have stored only words. */
@@ -222,14 +214,13 @@ public final class RecordedEvents {
 
   private Optional<Diagnostic> problem(Severity severity) {
     return part("problem")
-        .map(
-            part ->
-                new Diagnostic(
-                    severity,
-                    part.text("summary"),
-                    part.place("at"),
-                    part.text("context"),
-                    part.text("detail")));
+        .map(part ->
+            new Diagnostic(
+                severity,
+                part.text("summary"),
+                part.place("at"),
+                part.text("context"),
+                part.text("detail")));
   }
 
   private List<TaskResult.PropertyChange> changes() {
@@ -247,15 +238,14 @@ public final class RecordedEvents {
               diff.isEmpty() ? List.of() : List.of(diff.split("\n", -1)),
               Origin.valueOf(part.optional("origin").orElse("none").toUpperCase(Locale.ROOT)),
               part.part("last_applied")
-                  .map(
-                      by ->
-                          new LastApplied(
-                              by.text("run"),
-                              by.text("time"),
-                              by.text("user"),
-                              by.text("project"),
-                              by.text("playbook"),
-                              by.optional("commit").orElse(""))),
+                  .map(by ->
+                      new LastApplied(
+                          by.text("run"),
+                          by.text("time"),
+                          by.text("user"),
+                          by.text("project"),
+                          by.text("playbook"),
+                          by.optional("commit").orElse(""))),
               new TaskResult.PropertyChange.Wording(
                   part.text("property"), part.text("before"), part.text("after")),
               part.optional("modified"),
@@ -267,14 +257,12 @@ public final class RecordedEvents {
   private SortedMap<HostName, HostSummary> summaries() {
     SortedMap<HostName, HostSummary> hosts = new TreeMap<>();
     part("hosts")
-        .ifPresent(
-            all ->
-                all.fields
-                    .keySet()
-                    .forEach(
-                        host ->
-                            all.part(host)
-                                .ifPresent(part -> hosts.put(new HostName(host), part.summary()))));
+        .ifPresent(all ->
+            all.fields
+                .keySet()
+                .forEach(host ->
+                    all.part(host)
+                        .ifPresent(part -> hosts.put(new HostName(host), part.summary()))));
     return hosts;
   }
 

@@ -1,6 +1,5 @@
 package dev.plumb.report;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.effect.HostEffect;
 import dev.plumb.engine.event.Event;
@@ -17,30 +16,33 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.value.Digits;
 import dev.plumb.value.HostName;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.json.JsonFactory;
 
 /** Fields of the JSON reports. */
 final class ReportJson {
 
+  /** It escapes surrogates, so a text with half a pair can be written too. */
+  static final JsonFactory FACTORY = JsonFactory.builderWithJackson2Defaults().build();
+
   private ReportJson() {}
 
-  static void endFields(JsonGenerator json, Event.RunEnded ended, int exitStatus)
-      throws IOException {
+  static void endFields(JsonGenerator json, Event.RunEnded ended, int exitStatus) {
     seconds(json, ended.duration());
-    json.writeNumberField("exit_status", exitStatus);
+    json.writeNumberProperty("exit_status", exitStatus);
   }
 
-  static void seconds(JsonGenerator json, Duration took) throws IOException {
-    json.writeFieldName("seconds");
+  static void seconds(JsonGenerator json, Duration took) {
+    json.writeName("seconds");
     json.writeNumber(seconds(took));
   }
 
-  static void unfinishedHosts(JsonGenerator json, Event.RunEnded ended) throws IOException {
+  static void unfinishedHosts(JsonGenerator json, Event.RunEnded ended) {
     // Most runs have none, and then no such field.
     if (!ended.stopped().isEmpty()) {
       names(json, "stopped", ended.stopped());
@@ -50,28 +52,28 @@ final class ReportJson {
     }
     outages(json, ended.outages());
     if (!ended.notUndone().isEmpty()) {
-      json.writeArrayFieldStart("not_undone");
+      json.writeArrayPropertyStart("not_undone");
       for (NotUndone each : ended.notUndone()) {
         json.writeStartObject();
-        json.writeStringField("host", each.host().value());
-        json.writeStringField("reason", each.reason());
-        json.writeStringField("run", each.run());
-        json.writeStringField("command", NotUndone.command(List.of(each)).orElse(""));
+        json.writeStringProperty("host", each.host().value());
+        json.writeStringProperty("reason", each.reason());
+        json.writeStringProperty("run", each.run());
+        json.writeStringProperty("command", NotUndone.command(List.of(each)).orElse(""));
         json.writeEndObject();
       }
       json.writeEndArray();
     }
     if (!ended.undone().isEmpty()) {
-      json.writeArrayFieldStart("undone");
+      json.writeArrayPropertyStart("undone");
       for (var host : ended.undone().entrySet()) {
         json.writeStartObject();
-        json.writeStringField("host", host.getKey().value());
+        json.writeStringProperty("host", host.getKey().value());
         HealthAfterUndo health = ended.health().get(host.getKey());
         if (health != null) {
-          json.writeNumberField("health_passed", health.passed());
-          json.writeNumberField("health_answered", health.answered());
+          json.writeNumberProperty("health_passed", health.passed());
+          json.writeNumberProperty("health_answered", health.answered());
         }
-        json.writeArrayFieldStart("remains");
+        json.writeArrayPropertyStart("remains");
         for (String change : host.getValue()) {
           json.writeString(change);
         }
@@ -82,76 +84,76 @@ final class ReportJson {
     }
   }
 
-  static void outages(JsonGenerator json, List<Outage> outages) throws IOException {
+  static void outages(JsonGenerator json, List<Outage> outages) {
     if (outages.isEmpty()) {
       return;
     }
-    json.writeArrayFieldStart("outages");
+    json.writeArrayPropertyStart("outages");
     for (Outage each : outages) {
       json.writeStartObject();
-      json.writeStringField("host", each.host().value());
-      json.writeStringField("service", each.service());
-      json.writeStringField("state", each.state().toString());
-      json.writeBooleanField("failed", each.problem().isError());
+      json.writeStringProperty("host", each.host().value());
+      json.writeStringProperty("service", each.service());
+      json.writeStringProperty("state", each.state().toString());
+      json.writeBooleanProperty("failed", each.problem().isError());
       problem(json, each.problem());
-      json.writeStringField("command", each.exactCommand().orElse(""));
+      json.writeStringProperty("command", each.exactCommand().orElse(""));
       json.writeEndObject();
     }
     json.writeEndArray();
   }
 
-  static void names(JsonGenerator json, String field, List<HostName> hosts) throws IOException {
-    json.writeArrayFieldStart(field);
+  static void names(JsonGenerator json, String field, List<HostName> hosts) {
+    json.writeArrayPropertyStart(field);
     for (HostName host : hosts) {
       json.writeString(host.value());
     }
     json.writeEndArray();
   }
 
-  static void hosts(JsonGenerator json, Event.RunEnded ended) throws IOException {
-    json.writeObjectFieldStart("hosts");
+  static void hosts(JsonGenerator json, Event.RunEnded ended) {
+    json.writeObjectPropertyStart("hosts");
     for (Map.Entry<HostName, HostSummary> host : ended.hosts().entrySet()) {
-      json.writeObjectFieldStart(host.getKey().value());
+      json.writeObjectPropertyStart(host.getKey().value());
       HostSummary counts = host.getValue();
-      json.writeNumberField("ok", counts.ok());
-      json.writeNumberField("changed", counts.changed());
-      json.writeNumberField("unknown", counts.unknown());
-      json.writeNumberField("skipped", counts.skipped());
-      json.writeNumberField("failed", counts.failed());
-      json.writeNumberField("refused", counts.refused());
-      json.writeBooleanField("unreachable", counts.unreachable());
+      json.writeNumberProperty("ok", counts.ok());
+      json.writeNumberProperty("changed", counts.changed());
+      json.writeNumberProperty("unknown", counts.unknown());
+      json.writeNumberProperty("skipped", counts.skipped());
+      json.writeNumberProperty("failed", counts.failed());
+      json.writeNumberProperty("refused", counts.refused());
+      json.writeBooleanProperty("unreachable", counts.unreachable());
       if (counts.locked()) {
-        json.writeBooleanField("locked", true);
+        json.writeBooleanProperty("locked", true);
       }
-      json.writeNumberField("round_trips", counts.roundTrips());
+      json.writeNumberProperty("round_trips", counts.roundTrips());
       json.writeEndObject();
     }
     json.writeEndObject();
   }
 
-  static void taskFields(JsonGenerator json, TaskResult result) throws IOException {
-    json.writeStringField("play", result.play());
-    json.writeStringField("task", result.task());
-    json.writeStringField("module", result.module());
+  static void taskFields(JsonGenerator json, TaskResult result) {
+    json.writeStringProperty("play", result.play());
+    json.writeStringProperty("task", result.task());
+    json.writeStringProperty("module", result.module());
     if (result.role().isPresent()) {
-      json.writeStringField("role", result.role().get());
+      json.writeStringProperty("role", result.role().get());
     }
-    json.writeStringField("host", result.host().value());
+    json.writeStringProperty("host", result.host().value());
     optional(json, "item", result.item());
-    json.writeStringField("status", result.status().toString());
-    json.writeStringField("at", result.place().toString());
+    json.writeStringProperty("status", result.status().toString());
+    json.writeStringProperty("at", result.place().toString());
     seconds(json, result.duration());
-    json.writeArrayFieldStart("changes");
+    json.writeArrayPropertyStart("changes");
     for (TaskResult.PropertyChange difference : result.differences()) {
       json.writeStartObject();
       words(json, difference.forScripts());
       if (!difference.forPeople().equals(difference.forScripts())) {
-        json.writeObjectFieldStart("described");
+        json.writeObjectPropertyStart("described");
         words(json, difference.forPeople());
         json.writeEndObject();
       }
       if (difference.origin() != Origin.NONE) {
-        json.writeStringField("origin", difference.origin().toString());
+        json.writeStringProperty("origin", difference.origin().toString());
       }
       if (difference.lastApplied().isPresent()) {
         lastApplied(json, difference.lastApplied().get());
@@ -171,11 +173,11 @@ final class ReportJson {
     ifPresent(json, "declared", result.declared());
     scope(json, result.scope());
     if (result.effects().isPresent()) {
-      json.writeArrayFieldStart("effects");
+      json.writeArrayPropertyStart("effects");
       for (HostEffect effect : result.effects().get()) {
         json.writeStartObject();
-        json.writeStringField("kind", effect.kind().toString());
-        json.writeStringField("object", effect.object());
+        json.writeStringProperty("kind", effect.kind().toString());
+        json.writeStringProperty("object", effect.object());
         ifPresent(json, "receiver", effect.receiver());
         json.writeEndObject();
       }
@@ -183,11 +185,11 @@ final class ReportJson {
     }
   }
 
-  private static void scope(JsonGenerator json, ResultScope scope) throws IOException {
+  private static void scope(JsonGenerator json, ResultScope scope) {
     ifPresent(json, "delegate", scope.delegate());
     ifPresent(json, "subject", scope.subject());
     if (!scope.includeItems().isEmpty()) {
-      json.writeArrayFieldStart("include_items");
+      json.writeArrayPropertyStart("include_items");
       for (String item : scope.includeItems()) {
         json.writeString(item);
       }
@@ -195,40 +197,38 @@ final class ReportJson {
     }
   }
 
-  private static void ifPresent(JsonGenerator json, String name, Optional<?> value)
-      throws IOException {
+  private static void ifPresent(JsonGenerator json, String name, Optional<?> value) {
     if (value.isPresent()) {
-      json.writeStringField(name, value.get().toString());
+      json.writeStringProperty(name, value.get().toString());
     }
   }
 
-  private static void words(JsonGenerator json, TaskResult.PropertyChange.Wording words)
-      throws IOException {
-    json.writeStringField("property", words.property());
-    json.writeStringField("before", words.before());
-    json.writeStringField("after", words.after());
+  private static void words(JsonGenerator json, TaskResult.PropertyChange.Wording words) {
+    json.writeStringProperty("property", words.property());
+    json.writeStringProperty("before", words.before());
+    json.writeStringProperty("after", words.after());
   }
 
   /** Writes the details from which {@link RecordedEvents} restores a result; most have none. */
-  static void detailFields(JsonGenerator json, TaskResult result) throws IOException {
+  static void detailFields(JsonGenerator json, TaskResult result) {
     if (result.ignored()) {
-      json.writeBooleanField(result.excuse().toString(), true);
+      json.writeBooleanProperty(result.excuse().toString(), true);
     }
     if (!result.scope().includeNames().equals(result.scope().includeItems())) {
-      json.writeArrayFieldStart("include_names");
+      json.writeArrayPropertyStart("include_names");
       for (String name : result.scope().includeNames()) {
         json.writeString(name);
       }
       json.writeEndArray();
     }
     if (result.printsMessage()) {
-      json.writeBooleanField("prints_message", true);
+      json.writeBooleanProperty("prints_message", true);
     }
     if (result.problem().isPresent()) {
       problem(json, result.problem().get());
     }
     if (result.differences().stream().anyMatch(change -> !change.diff().isEmpty())) {
-      json.writeArrayFieldStart("diffs");
+      json.writeArrayPropertyStart("diffs");
       for (TaskResult.PropertyChange change : result.differences()) {
         json.writeString(String.join("\n", change.diff()));
       }
@@ -236,12 +236,12 @@ final class ReportJson {
     }
   }
 
-  static void problem(JsonGenerator json, Diagnostic problem) throws IOException {
-    json.writeObjectFieldStart("problem");
-    json.writeStringField("summary", problem.summary());
-    json.writeStringField("context", problem.context());
-    json.writeStringField("detail", problem.detail());
-    json.writeStringField("at", problem.place().toString());
+  static void problem(JsonGenerator json, Diagnostic problem) {
+    json.writeObjectPropertyStart("problem");
+    json.writeStringProperty("summary", problem.summary());
+    json.writeStringProperty("context", problem.context());
+    json.writeStringProperty("detail", problem.detail());
+    json.writeStringProperty("at", problem.place().toString());
     json.writeEndObject();
   }
 
@@ -249,12 +249,11 @@ final class ReportJson {
     return problem.summary() + ": " + problem.detail();
   }
 
-  private static void optional(JsonGenerator json, String name, Optional<String> text)
-      throws IOException {
+  private static void optional(JsonGenerator json, String name, Optional<String> text) {
     if (text.isPresent()) {
-      json.writeStringField(name, text.get());
+      json.writeStringProperty(name, text.get());
     } else {
-      json.writeNullField(name);
+      json.writeNullProperty(name);
     }
   }
 
@@ -271,56 +270,54 @@ final class ReportJson {
     return millis / 1000 + "." + Digits.padded(Long.toString(millis % 1000), 3);
   }
 
-  private static void lastApplied(JsonGenerator json, LastApplied by) throws IOException {
-    json.writeObjectFieldStart("last_applied");
-    json.writeStringField("user", by.user());
-    json.writeStringField("time", by.time());
-    json.writeStringField("project", by.project());
-    json.writeStringField("playbook", by.playbook());
-    json.writeStringField("run", by.run());
+  private static void lastApplied(JsonGenerator json, LastApplied by) {
+    json.writeObjectPropertyStart("last_applied");
+    json.writeStringProperty("user", by.user());
+    json.writeStringProperty("time", by.time());
+    json.writeStringProperty("project", by.project());
+    json.writeStringProperty("playbook", by.playbook());
+    json.writeStringProperty("run", by.run());
     optional(json, "commit", Optional.of(by.commit()).filter(commit -> !commit.isEmpty()));
     json.writeEndObject();
   }
 
-  static void leftovers(JsonGenerator json, List<Leftover> all) throws IOException {
+  static void leftovers(JsonGenerator json, List<Leftover> all) {
     leftovers(json, "leftovers", Leftover.select(all, true));
     leftovers(json, "undeclared", Leftover.select(all, false));
   }
 
-  private static void leftovers(JsonGenerator json, String field, List<Leftover> leftovers)
-      throws IOException {
+  private static void leftovers(JsonGenerator json, String field, List<Leftover> leftovers) {
     if (leftovers.isEmpty()) {
       return;
     }
-    json.writeArrayFieldStart(field);
+    json.writeArrayPropertyStart(field);
     for (Leftover each : leftovers) {
       json.writeStartObject();
-      json.writeStringField("host", each.host().value());
-      json.writeStringField("kind", each.kind());
-      json.writeStringField("name", each.name());
-      json.writeStringField("task", each.task());
+      json.writeStringProperty("host", each.host().value());
+      json.writeStringProperty("kind", each.kind());
+      json.writeStringProperty("name", each.name());
+      json.writeStringProperty("task", each.task());
       optional(json, "stays", each.stays());
-      json.writeBooleanField("grants_access", each.grantsAccess());
-      json.writeBooleanField("needs_decision", each.needsDecision());
+      json.writeBooleanProperty("grants_access", each.grantsAccess());
+      json.writeBooleanProperty("needs_decision", each.needsDecision());
       if (each.undeclared().isPresent()) {
-        json.writeStringField("detail", each.undeclared().get());
+        json.writeStringProperty("detail", each.undeclared().get());
       }
       json.writeEndObject();
     }
     json.writeEndArray();
   }
 
-  static void validations(JsonGenerator json, List<ValidationResult> validations)
-      throws IOException {
+  static void validations(JsonGenerator json, List<ValidationResult> validations) {
     if (validations.isEmpty()) {
       return;
     }
-    json.writeArrayFieldStart("validations");
+    json.writeArrayPropertyStart("validations");
     for (ValidationResult each : validations) {
       json.writeStartObject();
-      json.writeStringField("host", each.host().value());
-      json.writeStringField("validator", each.validator());
-      json.writeStringField("result", each.result().toString());
+      json.writeStringProperty("host", each.host().value());
+      json.writeStringProperty("validator", each.validator());
+      json.writeStringProperty("result", each.result().toString());
       optional(json, "reason", Optional.of(each.reason()).filter(reason -> !reason.isEmpty()));
       json.writeEndObject();
     }

@@ -47,13 +47,9 @@ public final class RunMetrics {
   public static MetricSnapshot gauge(
       String name, String help, Map<Labels, ? extends Number> values) {
     GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-    values.forEach(
-        (labels, value) ->
-            gauge.dataPoint(
-                GaugeDataPointSnapshot.builder()
-                    .labels(labels)
-                    .value(value.doubleValue())
-                    .build()));
+    values.forEach((labels, value) ->
+        gauge.dataPoint(
+            GaugeDataPointSnapshot.builder().labels(labels).value(value.doubleValue()).build()));
     return gauge.build();
   }
 
@@ -63,11 +59,10 @@ public final class RunMetrics {
     Map<Labels, Integer> drifted = new HashMap<>();
     ended
         .hosts()
-        .forEach(
-            (host, counts) -> {
-              reachable.put(labels(host), counts.unreachable() ? 0 : 1);
-              STATES.forEach(state -> tasks.put(labels(host).add("state", state), 0));
-            });
+        .forEach((host, counts) -> {
+          reachable.put(labels(host), counts.unreachable() ? 0 : 1);
+          STATES.forEach(state -> tasks.put(labels(host).add("state", state), 0));
+        });
     for (TaskResult result : run.results()) {
       String state = state(result);
       tasks.computeIfPresent(labels(result.host()).add("state", state), (_, count) -> count + 1);

@@ -31,12 +31,11 @@ public final class RunSummary {
     Set<HostName> unfinished = new HashSet<>(run.stopped());
     unfinished.addAll(run.notAttempted());
     run.hosts()
-        .forEach(
-            (host, counts) -> {
-              boolean mayDiffer =
-                  worst(counts) == Status.OK && (run.interrupted() || unfinished.contains(host));
-              numbers.merge(mayDiffer ? Status.SKIPPED : worst(counts), 1, Integer::sum);
-            });
+        .forEach((host, counts) -> {
+          boolean mayDiffer =
+              worst(counts) == Status.OK && (run.interrupted() || unfinished.contains(host));
+          numbers.merge(mayDiffer ? Status.SKIPPED : worst(counts), 1, Integer::sum);
+        });
     StringBuilder sentence = new StringBuilder();
     add(sentence, numbers, Status.CHANGED, changed, ", ");
     add(sentence, numbers, Status.UNKNOWN, "unknown", ", ");
@@ -98,16 +97,15 @@ public final class RunSummary {
     Map<ValidationResult.Kind, Integer> numbers = new EnumMap<>(ValidationResult.Kind.class);
     validations.forEach(each -> numbers.merge(each.result(), 1, Integer::sum));
     return numbers.entrySet().stream()
-        .map(
-            each ->
-                each.getValue()
-                    + switch (each.getKey()) {
-                      case PASSED -> " passed";
-                      case FAILED -> " failed";
-                      case EXISTING_ERROR -> " with an error that the host has already";
-                      case NOT_VALIDATED -> " not validated";
-                      case SKIPPED -> " skipped (see --validate)";
-                    })
+        .map(each ->
+            each.getValue()
+                + switch (each.getKey()) {
+                  case PASSED -> " passed";
+                  case FAILED -> " failed";
+                  case EXISTING_ERROR -> " with an error that the host has already";
+                  case NOT_VALIDATED -> " not validated";
+                  case SKIPPED -> " skipped (see --validate)";
+                })
         .collect(Collectors.joining(", ", "Validations: ", "."));
   }
 }

@@ -51,19 +51,18 @@ public final class WarningKinds {
   /** Returns the lines of the warnings that have waited, and forgets these. */
   public List<String> take() {
     List<String> lines = new ArrayList<>();
-    kinds.forEach(
-        (summary, kind) -> {
-          if (!kind.waiting.isEmpty()) {
-            lines.addAll(List.of("", printer.moreWarnings(summary, kind.waiting.size()), ""));
-            kind.lastDetail = "";
-            for (Diagnostic warning : kind.waiting) {
-              lines.addAll(further(warning, kind));
-              kind.lastDetail = warning.detail();
-            }
-            kind.waiting.clear();
-            open = summary;
-          }
-        });
+    kinds.forEach((summary, kind) -> {
+      if (!kind.waiting.isEmpty()) {
+        lines.addAll(List.of("", printer.moreWarnings(summary, kind.waiting.size()), ""));
+        kind.lastDetail = "";
+        for (Diagnostic warning : kind.waiting) {
+          lines.addAll(further(warning, kind));
+          kind.lastDetail = warning.detail();
+        }
+        kind.waiting.clear();
+        open = summary;
+      }
+    });
     return lines;
   }
 

@@ -25,12 +25,11 @@ public final class FileTimes {
   private static Probe<Optional<Instant>> probe(
       RemotePath path, ToLongFunction<FileAttributes> time) {
     return FileEntry.probeFollowingLinks(path.value())
-        .map(
-            entry ->
-                entry instanceof FileEntry.Present found
-                    ? Optional.of(time.applyAsLong(found.attributes()))
-                        .filter(seconds -> seconds >= 0 && seconds <= Instant.MAX.getEpochSecond())
-                        .map(Instant::ofEpochSecond)
-                    : Optional.empty());
+        .map(entry ->
+            entry instanceof FileEntry.Present found
+                ? Optional.of(time.applyAsLong(found.attributes()))
+                    .filter(seconds -> seconds >= 0 && seconds <= Instant.MAX.getEpochSecond())
+                    .map(Instant::ofEpochSecond)
+                : Optional.empty());
   }
 }

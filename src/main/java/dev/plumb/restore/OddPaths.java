@@ -32,16 +32,15 @@ final class OddPaths {
                 answer.succeeded()
                     ? Reading.of(left.with(value(answer.stdout().text()), ""))
                     : Probe.unreadable(show, answer))
-        .map(
-            now ->
-                Restorer.Found.of(
-                    now,
-                    desired,
-                    Change.of(
-                        "state",
-                        now.isAbsent() ? ChangeWords.ABSENT : "present",
-                        desired.isAbsent() ? ChangeWords.ABSENT : "present",
-                        step(desired))));
+        .map(now ->
+            Restorer.Found.of(
+                now,
+                desired,
+                Change.of(
+                    "state",
+                    now.isAbsent() ? ChangeWords.ABSENT : "present",
+                    desired.isAbsent() ? ChangeWords.ABSENT : "present",
+                    step(desired))));
   }
 
   /** Returns "entry", the mode with the type, the owner, and the content or the target. */

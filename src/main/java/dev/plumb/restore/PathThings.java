@@ -80,23 +80,20 @@ public final class PathThings {
   static Probe<Restorer.Found> remove(Thing left) {
     RemotePath path = RemotePath.of(left.file());
     return TargetFile.probe(path, false)
-        .map(
-            file -> {
-              Thing now = of(path, file.finding());
-              Step step =
-                  FormerFile.step(
-                      path.value(),
-                      "remove",
-                      Map.of(
-                          "FOUND",
-                          now.value().startsWith(FILE)
-                              ? now.value().substring(FILE.length())
-                              : ""));
-              return new Restorer.Found(
-                  now,
-                  Plan.converge("state", file.entry().describe(), ChangeWords.ABSENT, step),
-                  FormerFile.scope(path));
-            });
+        .map(file -> {
+          Thing now = of(path, file.finding());
+          Step step =
+              FormerFile.step(
+                  path.value(),
+                  "remove",
+                  Map.of(
+                      "FOUND",
+                      now.value().startsWith(FILE) ? now.value().substring(FILE.length()) : ""));
+          return new Restorer.Found(
+              now,
+              Plan.converge("state", file.entry().describe(), ChangeWords.ABSENT, step),
+              FormerFile.scope(path));
+        });
   }
 
   /** ls only reports errors: that of BusyBox replaces characters outside ASCII. */
@@ -130,14 +127,12 @@ public final class PathThings {
                 ? Reading.of(Optional.empty())
                 : entry
                     .read(answers)
-                    .map(
-                        found ->
-                            found instanceof FileEntry.Present present
-                                ? Optional.of(
-                                    List.of(
-                                        present.attributes().device(),
-                                        present.attributes().inode()))
-                                : Optional.empty()));
+                    .map(found ->
+                        found instanceof FileEntry.Present present
+                            ? Optional.of(
+                                List.of(
+                                    present.attributes().device(), present.attributes().inode()))
+                            : Optional.empty()));
   }
 
   /** Returns the path that a link leads to; empty for other things. */

@@ -41,12 +41,11 @@ public record ProbedCall<S extends Record, T>(
     return DecoratedModule.innermost(module) instanceof Reversible<?, ?>
         ? List.of()
         : footprint.paths().stream()
-            .filter(
-                use ->
-                    use.changes()
-                        && use.access() != PathUse.Access.AFFECTS
-                        && use.access() != PathUse.Access.ADJUSTS
-                        && !findings.paths().containsKey(use.path()))
+            .filter(use ->
+                use.changes()
+                    && use.access() != PathUse.Access.AFFECTS
+                    && use.access() != PathUse.Access.ADJUSTS
+                    && !findings.paths().containsKey(use.path()))
             .toList();
   }
 

@@ -44,14 +44,13 @@ public sealed interface Restoration permits FormerFile, Restoration.OfThing, Res
     public Probe<Outlook> probe(ModuleRegistry modules) {
       return find(modules)
           .map(probe -> probe.map(this::outlook))
-          .orElseGet(
-              () ->
-                  new Refusal(
-                          describe(),
-                          Diagnostic.error(
-                              "Cannot be restored",
-                              "No module of this plumb can restore what the host has recorded. Upgrade plumb."))
-                      .probe(modules));
+          .orElseGet(() ->
+              new Refusal(
+                      describe(),
+                      Diagnostic.error(
+                          "Cannot be restored",
+                          "No module of this plumb can restore what the host has recorded. Upgrade plumb."))
+                  .probe(modules));
     }
 
     private Outlook outlook(Restorer.Found found) {

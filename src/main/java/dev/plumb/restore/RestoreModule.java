@@ -89,10 +89,9 @@ public record RestoreModule(ModuleRegistry modules)
             .map(file -> file.after() instanceof Content.Inline(Bytes text) ? text : null);
     return found
         .plan()
-        .map(
-            _ ->
-                new Restoration.Outlook(
-                    Plan.inSync(), UndoScope.NOTHING, _ -> Optional.empty(), written));
+        .map(_ ->
+            new Restoration.Outlook(
+                Plan.inSync(), UndoScope.NOTHING, _ -> Optional.empty(), written));
   }
 
   @Override

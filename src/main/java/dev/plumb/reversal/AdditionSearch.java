@@ -77,14 +77,12 @@ final class AdditionSearch {
 
   /** Lets the first request to each host read its places. */
   void prepare(List<PlayRun> plays) {
-    plays.forEach(
-        play ->
-            play.hosts()
-                .forEach(
-                    host ->
-                        playsOfHosts
-                            .computeIfAbsent(host.name(), _ -> new ArrayList<>())
-                            .add(play.target().play())));
+    plays.forEach(play ->
+        play.hosts()
+            .forEach(host ->
+                playsOfHosts
+                    .computeIfAbsent(host.name(), _ -> new ArrayList<>())
+                    .add(play.target().play())));
     for (HostRun host : plays.stream().flatMap(play -> play.hosts().stream()).distinct().toList()) {
       List<Places> known = new ArrayList<>();
       boolean isKnownLater = false;
@@ -129,37 +127,31 @@ final class AdditionSearch {
 
   private Optional<Places> places(HostRun host, Moment moment) {
     return plays(host.name()).stream()
-        .flatMap(
-            play ->
-                context
-                    .expressions()
-                    .variable(Places.VARIABLE, play, host.vars(), moment)
-                    .filter(value -> !(value instanceof Value.Null))
-                    .map(
-                        value ->
-                            Places.read(
-                                value, (value.place().known() ? value.place() : play.place())))
-                    .stream())
+        .flatMap(play ->
+            context
+                .expressions()
+                .variable(Places.VARIABLE, play, host.vars(), moment)
+                .filter(value -> !(value instanceof Value.Null))
+                .map(value ->
+                    Places.read(value, (value.place().known() ? value.place() : play.place())))
+                .stream())
         .reduce(Places::and);
   }
 
   /** plumb uses no more privileges than the playbook does. */
   private boolean becomesRoot(HostRun host, List<Play> plays) {
     return plays.stream()
-        .anyMatch(
-            play ->
-                Stream.concat(
-                        Stream.of(play.become()),
-                        play.tasks().stream()
-                            .filter(task -> task.inherited().options().delegateTo().isEmpty())
-                            .map(task -> task.inherited().become()))
-                    .distinct()
-                    .anyMatch(
-                        become ->
-                            context
-                                .expressions()
-                                .becomesRoot(
-                                    become, play, host.vars(), run.options().connection())));
+        .anyMatch(play ->
+            Stream.concat(
+                    Stream.of(play.become()),
+                    play.tasks().stream()
+                        .filter(task -> task.inherited().options().delegateTo().isEmpty())
+                        .map(task -> task.inherited().become()))
+                .distinct()
+                .anyMatch(become ->
+                    context
+                        .expressions()
+                        .becomesRoot(become, play, host.vars(), run.options().connection())));
   }
 
   private static Probe<Census.Replies> probe(Places places, RunAs as) {
@@ -192,22 +184,20 @@ final class AdditionSearch {
     }
     RunAs as = reader(host);
     Map<String, Candidate> all = new LinkedHashMap<>();
-    leftovers.forEach(
-        each ->
-            all.put(
-                all.containsKey(Ledger.thingOf(each.key()))
-                    ? each.key() + all.size()
-                    : Ledger.thingOf(each.key()),
-                each));
+    leftovers.forEach(each ->
+        all.put(
+            all.containsKey(Ledger.thingOf(each.key()))
+                ? each.key() + all.size()
+                : Ledger.thingOf(each.key()),
+            each));
     if (places.isPresent()) {
       Places named = places.get();
       named.directories().forEach(host.coverage()::listTreesAround);
       census(host, named, as, why -> addProblem(host, why))
-          .ifPresent(
-              census -> {
-                new CensusMerge(run, host, survey, as, named, census, all).add(removes);
-                missing.put(host.name(), census.missing());
-              });
+          .ifPresent(census -> {
+            new CensusMerge(run, host, survey, as, named, census, all).add(removes);
+            missing.put(host.name(), census.missing());
+          });
     }
     if (listsUsual) {
       Places excepting = places.orElse(Places.USUAL);
@@ -227,19 +217,18 @@ final class AdditionSearch {
                                   + ", "
                                   + context.events().withoutSecrets(why)
                                   + ".")))
-          .ifPresent(
-              census -> {
-                Map<String, Candidate> more = new LinkedHashMap<>(all);
-                new CensusMerge(run, host, survey, as, excepting, census, more).add(false);
-                // A prune would remove these once their group is exclusive.
-                more.values().stream()
-                    .filter(each -> !each.isForeign() && each.now().kind().equals(Thing.MEMBERSHIP))
-                    .forEach(each -> each.addition().ifPresent(leftoverMembers::add));
-                more.keySet().removeAll(all.keySet());
-                more.values().forEach(each -> onlyListed.add(List.of(host.name(), each.key())));
-                all.putAll(more);
-                usualPlaces.add(census.present());
-              });
+          .ifPresent(census -> {
+            Map<String, Candidate> more = new LinkedHashMap<>(all);
+            new CensusMerge(run, host, survey, as, excepting, census, more).add(false);
+            // A prune would remove these once their group is exclusive.
+            more.values().stream()
+                .filter(each -> !each.isForeign() && each.now().kind().equals(Thing.MEMBERSHIP))
+                .forEach(each -> each.addition().ifPresent(leftoverMembers::add));
+            more.keySet().removeAll(all.keySet());
+            more.values().forEach(each -> onlyListed.add(List.of(host.name(), each.key())));
+            all.putAll(more);
+            usualPlaces.add(census.present());
+          });
     }
     return List.copyOf(all.values());
   }
@@ -253,10 +242,9 @@ final class AdditionSearch {
     Reading<String> login =
         session
             .known(RunAs.LOGIN, Census.LoginAccount.PROBE)
-            .orElseGet(
-                () ->
-                    session.query(
-                        RoundTrip.Cause.LATER_PROBES, RunAs.LOGIN, Census.LoginAccount.PROBE));
+            .orElseGet(() ->
+                session.query(
+                    RoundTrip.Cause.LATER_PROBES, RunAs.LOGIN, Census.LoginAccount.PROBE));
     Optional<String> key =
         session.target().filter(target -> target.kind() == Target.Kind.SSH).isPresent()
             ? session.loginKey()
@@ -314,14 +302,12 @@ final class AdditionSearch {
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     found.stream()
         .filter(each -> isExclusive(host, each))
-        .forEach(
-            each ->
-                each.guess()
-                    .ifPresent(
-                        reason ->
-                            byReason
-                                .computeIfAbsent(reason.text(), _ -> new ArrayList<>())
-                                .add(each.on(host).name())));
+        .forEach(each ->
+            each.guess()
+                .ifPresent(reason ->
+                    byReason
+                        .computeIfAbsent(reason.text(), _ -> new ArrayList<>())
+                        .add(each.on(host).name())));
     List<String> all = new ArrayList<>(problems(host));
     byReason.forEach((reason, names) -> all.add(Samples.of(names) + ": " + reason));
     return all;
@@ -370,12 +356,11 @@ final class AdditionSearch {
         .sorted(
             Comparator.comparing((Addition each) -> !each.thing().grantsAccess())
                 .thenComparing(each -> each.thing().describe()))
-        .forEach(
-            each ->
-                remarks.merge(
-                    context.events().withoutSecrets(each.exception()),
-                    each.remark(),
-                    (one, other) -> one.contains(other) ? one : one + "; " + other));
+        .forEach(each ->
+            remarks.merge(
+                context.events().withoutSecrets(each.exception()),
+                each.remark(),
+                (one, other) -> one.contains(other) ? one : one + "; " + other));
     // The places of only some hosts may have unseen things on the others.
     List<Places> own =
         found.keySet().stream()

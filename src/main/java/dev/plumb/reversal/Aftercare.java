@@ -135,14 +135,13 @@ public final class Aftercare implements RunFollower {
       SortedMap<HostName, List<Candidate>> found) {
     EventPublisher events = run.shared().tasks().events();
     Map<HostName, List<Candidate>> drift = new TreeMap<>();
-    found.forEach(
-        (host, all) -> {
-          List<Candidate> own = all.stream().filter(each -> additions.isDrift(host, each)).toList();
-          if (!own.isEmpty() || !additions.doubts(host, all).isEmpty()) {
-            drift.put(host, own);
-            all.removeIf(each -> additions.isDrift(host, each));
-          }
-        });
+    found.forEach((host, all) -> {
+      List<Candidate> own = all.stream().filter(each -> additions.isDrift(host, each)).toList();
+      if (!own.isEmpty() || !additions.doubts(host, all).isEmpty()) {
+        drift.put(host, own);
+        all.removeIf(each -> additions.isDrift(host, each));
+      }
+    });
     if (drift.isEmpty() || run.shared().tasks().interruption().isRequested()) {
       return;
     }
@@ -151,10 +150,9 @@ public final class Aftercare implements RunFollower {
     events.publish(new Event.PlayStarted(play.name(), play.place(), List.copyOf(drift.keySet())));
     events.publish(
         new Event.TaskStarted(Leftover.REMOVABLE_TASK, Places.VARIABLE, additions.placeOf(first)));
-    drift.forEach(
-        (host, own) ->
-            new AdditionResults(additions, run.host(host).orElseThrow(), events)
-                .publish(own, additions.doubts(host, found.getOrDefault(host, List.of()))));
+    drift.forEach((host, own) ->
+        new AdditionResults(additions, run.host(host).orElseThrow(), events)
+            .publish(own, additions.doubts(host, found.getOrDefault(host, List.of()))));
     List<Candidate> all = drift.values().stream().flatMap(List::stream).toList();
     if (!all.isEmpty()) {
       // Reports print results once the next task begins, and these belong before the advice.

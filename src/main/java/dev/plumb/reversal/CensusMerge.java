@@ -111,10 +111,9 @@ final class CensusMerge {
       if (removes && thing.isPath()) {
         census
             .statesOfUnit(thing)
-            .forEach(
-                state ->
-                    all.putIfAbsent(
-                        state.id(), Candidate.foreign(owner, state, Optional.empty(), List.of())));
+            .forEach(state ->
+                all.putIfAbsent(
+                    state.id(), Candidate.foreign(owner, state, Optional.empty(), List.of())));
       }
     }
     return doubts.isPresent();
@@ -130,18 +129,16 @@ final class CensusMerge {
         directory ->
             host.coverage().notifiersIn(directory).stream()
                 .filter(_ -> !directory.contains("/systemd/"))
-                .flatMap(
-                    call ->
-                        run.plays().stream()
-                            .filter(
-                                play ->
-                                    play.hosts().contains(host)
-                                        && play.target()
-                                            .play()
-                                            .place()
-                                            .equals(call.instance().play().place()))
-                            .limit(1)
-                            .map(play -> play.handlers().notification(call, host).markers()))
+                .flatMap(call ->
+                    run.plays().stream()
+                        .filter(play ->
+                            play.hosts().contains(host)
+                                && play.target()
+                                    .play()
+                                    .place()
+                                    .equals(call.instance().play().place()))
+                        .limit(1)
+                        .map(play -> play.handlers().notification(call, host).markers()))
                 .reduce((one, other) -> one.stream().filter(other::contains).toList())
                 .orElse(List.of()));
   }

@@ -63,9 +63,8 @@ record Collisions(EarlyRemoval removal, List<Rename> renames, Duration settle)
       each.isReached |=
           each.replacement.isOf(task)
               && each.replacement.leftovers().stream()
-                  .allMatch(
-                      one ->
-                          one.owner().session().target().equals(removal.host().session().target()));
+                  .allMatch(one ->
+                      one.owner().session().target().equals(removal.host().session().target()));
       started.stream().filter(each.replacement::hasSuccessor).forEach(each.units::add);
     }
     if (!mayRemove()) {
@@ -90,12 +89,11 @@ record Collisions(EarlyRemoval removal, List<Rename> renames, Duration settle)
         || (call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
             ? SuccessorWatch.commandLines(call, outcome)
                 .flatMap(words -> SimpleCommand.in(words).stream())
-                .allMatch(
-                    command ->
-                        command
-                            .program()
-                            .orElse("")
-                            .matches("|systemctl|service|nginx|apache2?ctl|sleep"))
+                .allMatch(command ->
+                    command
+                        .program()
+                        .orElse("")
+                        .matches("|systemctl|service|nginx|apache2?ctl|sleep"))
             : !call.actsWithoutProbing());
   }
 
@@ -125,12 +123,11 @@ record Collisions(EarlyRemoval removal, List<Rename> renames, Duration settle)
     Set<String> dead = deadSuccessors();
     List<Rename> suspects =
         open().stream()
-            .filter(
-                each ->
-                    isStarted(each, started)
-                        || (each.replacement.hasUnit()
-                            ? isStarted(each, dead)
-                            : mayLoadFiles(call, failure)))
+            .filter(each ->
+                isStarted(each, started)
+                    || (each.replacement.hasUnit()
+                        ? isStarted(each, dead)
+                        : mayLoadFiles(call, failure)))
             .toList();
     Set<String> all = new TreeSet<>(dead);
     all.addAll(started);
@@ -215,9 +212,8 @@ record Collisions(EarlyRemoval removal, List<Rename> renames, Duration settle)
     // Such a release has failed by itself, and the former one has the traffic.
     if (!units.isEmpty()
         && units.stream()
-            .allMatch(
-                each ->
-                    each.watch.haveOwnPorts(dead.stream().filter(each.units::contains).toList()))) {
+            .allMatch(each ->
+                each.watch.haveOwnPorts(dead.stream().filter(each.units::contains).toList()))) {
       return false;
     }
     return removal.remove(

@@ -43,11 +43,10 @@ final class Copies {
         used.put(each.owner(), total);
       }
     }
-    all.replaceAll(
-        each ->
-            reasons.containsKey(each.key())
-                ? each.keptBy(KeepRule.NO_COPY, reasons.get(each.key()))
-                : each);
+    all.replaceAll(each ->
+        reasons.containsKey(each.key())
+            ? each.keptBy(KeepRule.NO_COPY, reasons.get(each.key()))
+            : each);
   }
 
   private static long size(Candidate found) {

@@ -145,11 +145,9 @@ record EarlyRemoval(EngineRun run, HostRun host, PruneRecords records) {
       work.handlers().putAll(handlers(renames, play).handlers());
       work.handlers().keySet().removeIf(marker -> !host.handlers().hasStarted(marker));
       // No log has what a command has started, or what a successor has pushed out.
-      renames.forEach(
-          each ->
-              each.watch.control(
-                  "stop",
-                  each.units.stream().filter(unit -> !each.spared.contains(unit)).toList()));
+      renames.forEach(each ->
+          each.watch.control(
+              "stop", each.units.stream().filter(unit -> !each.spared.contains(unit)).toList()));
       run.shared()
           .hosts()
           .takeBack(() -> Restorations.of(run).run(RESTORE, List.of(work), run.plays()));

@@ -283,19 +283,16 @@ final class FailureUndo {
         (plan, work) ->
             context
                 .undo()
-                .apart(
-                    trial -> {
-                      plan.run(plays, "");
-                      // No redo could make these containers again.
-                      outages.composeAgain(
-                          hosts.stream()
-                              .filter(
-                                  host ->
-                                      !host.isFailed()
-                                          && regressions.of(host).orElseThrow().isCertain())
-                              .toList());
-                      redoWhereUseless(trial, work, plays);
-                    }));
+                .apart(trial -> {
+                  plan.run(plays, "");
+                  // No redo could make these containers again.
+                  outages.composeAgain(
+                      hosts.stream()
+                          .filter(host ->
+                              !host.isFailed() && regressions.of(host).orElseThrow().isCertain())
+                          .toList());
+                  redoWhereUseless(trial, work, plays);
+                }));
     hosts.stream()
         .filter(host -> !isUndone(host))
         .forEach(host -> keep(host, "an undo did not make its test pass"));
@@ -325,19 +322,17 @@ final class FailureUndo {
     UndoPlan redo = new UndoPlan(restorations, trial, work, true);
     context
         .undo()
-        .without(
-            () -> {
-              redo.run("redo", plays, "");
-              redo.reportRefusals();
-            });
+        .without(() -> {
+          redo.run("redo", plays, "");
+          redo.reportRefusals();
+        });
     work.stream()
         .map(Restorations.Work::host)
         .filter(host -> !host.isFailed() && !context.interruption().isRequested())
-        .forEach(
-            host -> {
-              remaining.remove(host.name());
-              redone.add(host.name());
-            });
+        .forEach(host -> {
+          remaining.remove(host.name());
+          redone.add(host.name());
+        });
   }
 
   private void undo(
@@ -458,11 +453,10 @@ final class FailureUndo {
     try {
       return new HostLogs(host.session())
           .all().stream()
-              .filter(
-                  each ->
-                      each.hasState()
-                          && each.run().owner().equals(own.owner())
-                          && each.run().id().compareTo(first) < 0)
+              .filter(each ->
+                  each.hasState()
+                      && each.run().owner().equals(own.owner())
+                      && each.run().id().compareTo(first) < 0)
               .max(Comparator.comparing(each -> each.run().id()))
               .filter(HostLogs.Stored::failed)
               .map(each -> each.run().id());

@@ -272,13 +272,12 @@ final class HealthCheck {
     Set<Place> named = new HashSet<>();
     neverPassed.values().stream()
         .filter(answer -> answer.site().isEmpty() && named.add(answer.result().place()))
-        .forEach(
-            answer ->
-                context
-                    .events()
-                    .warn(
-                        problem(answer, "Health check does not pass", "fails, as before the run")
-                            .asWarning()));
+        .forEach(answer ->
+            context
+                .events()
+                .warn(
+                    problem(answer, "Health check does not pass", "fails, as before the run")
+                        .asWarning()));
   }
 
   private static Diagnostic problem(Answer answer, String summary, String predicate) {
@@ -319,15 +318,14 @@ final class HealthCheck {
   private List<Answer> ask(Optional<List<HostName>> only) {
     Rules rules = new Rules();
     Stage stage =
-        Stage.of(
-            sink ->
-                run.beside(
-                        run.health(),
-                        run.options().asking(limit(only)),
-                        RunHooks.NONE.withGuard(rules).confinedBy(rules),
-                        sink)
-                    .acceptingUnknownNames()
-                    .run());
+        Stage.of(sink ->
+            run.beside(
+                    run.health(),
+                    run.options().asking(limit(only)),
+                    RunHooks.NONE.withGuard(rules).confinedBy(rules),
+                    sink)
+                .acceptingUnknownNames()
+                .run());
     List<Answer> answers = new ArrayList<>();
     Map<String, Integer> repetitions = new HashMap<>();
     List<Runnable> ofSites = new ArrayList<>();
@@ -344,11 +342,10 @@ final class HealthCheck {
         if (counts) {
           answers.add(new Answer(key, result, result.problem().isPresent(), Optional.empty()));
           Optional.ofNullable(rules.sites.get(Rules.identity(result)))
-              .ifPresent(
-                  found -> {
-                    sites.add(key, found);
-                    ofSites.add(() -> answers.addAll(ofSites(key, result, found)));
-                  });
+              .ifPresent(found -> {
+                sites.add(key, found);
+                ofSites.add(() -> answers.addAll(ofSites(key, result, found)));
+              });
         }
       }
     }
@@ -414,23 +411,16 @@ final class HealthCheck {
 
   /** The control machine may ask a site from outside, also under a limit. */
   private Optional<String> limit(Optional<List<HostName>> only) {
-    return only.or(
-            () ->
-                run.options()
-                    .limit()
-                    .map(
-                        pattern ->
-                            Stream.concat(
-                                    run
-                                        .inventory()
-                                        .current()
-                                        .match(pattern, Place.NONE, _ -> {})
-                                        .stream(),
-                                    Stream.of(LOCALHOST))
-                                .toList()))
-        .map(
-            hosts ->
-                hosts.stream().map(HostName::value).distinct().collect(Collectors.joining(",")));
+    return only.or(() ->
+            run.options()
+                .limit()
+                .map(pattern ->
+                    Stream.concat(
+                            run.inventory().current().match(pattern, Place.NONE, _ -> {}).stream(),
+                            Stream.of(LOCALHOST))
+                        .toList()))
+        .map(hosts ->
+            hosts.stream().map(HostName::value).distinct().collect(Collectors.joining(",")));
   }
 
   /** Lets each task answer although an earlier one has failed, and no module change a host. */

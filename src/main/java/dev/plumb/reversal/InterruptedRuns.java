@@ -44,11 +44,10 @@ final class InterruptedRuns {
             Set.copyOf(
                 EngineRun.names(
                     hosts.stream()
-                        .filter(
-                            host ->
-                                !host.isUnreachable()
-                                    && !host.isExcluded()
-                                    && !run.hasStopped(host.name()))
+                        .filter(host ->
+                            !host.isUnreachable()
+                                && !host.isExcluded()
+                                && !run.hasStopped(host.name()))
                         .toList())),
             context.events()::warn);
   }

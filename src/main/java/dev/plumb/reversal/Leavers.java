@@ -26,15 +26,14 @@ final class Leavers {
             .filter(each -> each.goes() && isAccount(each))
             .map(each -> each.now().name())
             .collect(Collectors.toSet());
-    all.replaceAll(
-        each ->
-            each.now().address().stream().limit(1).noneMatch(accounts::contains)
-                ? each
-                : switch (each.now().kind()) {
-                  case Thing.MEMBERSHIP -> each.without(KeepRule.ONLY_BY_NAME);
-                  case Thing.HOME -> each.keptBy(KeepRule.HOME_OF_REMOVED);
-                  default -> each;
-                });
+    all.replaceAll(each ->
+        each.now().address().stream().limit(1).noneMatch(accounts::contains)
+            ? each
+            : switch (each.now().kind()) {
+              case Thing.MEMBERSHIP -> each.without(KeepRule.ONLY_BY_NAME);
+              case Thing.HOME -> each.keptBy(KeepRule.HOME_OF_REMOVED);
+              default -> each;
+            });
   }
 
   /**

@@ -123,45 +123,38 @@ record LeftoverSearch(
     // With groups that tasks fill, even an apply does not show that the host has left a play.
     boolean hostsVary =
         plays.stream()
-            .anyMatch(
-                play ->
-                    play.target().usesHostVars()
-                        || play.target().tasks().stream()
-                            .flatMap(TaskInstance::withIncluded)
-                            .anyMatch(each -> each.task().has(ModuleTrait.CHANGES_INVENTORY)));
+            .anyMatch(play ->
+                play.target().usesHostVars()
+                    || play.target().tasks().stream()
+                        .flatMap(TaskInstance::withIncluded)
+                        .anyMatch(each -> each.task().has(ModuleTrait.CHANGES_INVENTORY)));
     playbooks.stream()
         .flatMap(playbook -> playbook.plays().stream())
-        .filter(
-            play ->
-                own.stream().noneMatch(each -> each.target().play().place().equals(play.place())))
+        .filter(play ->
+            own.stream().noneMatch(each -> each.target().play().place().equals(play.place())))
         .flatMap(play -> TaskInstance.of(play, play.tasks()).stream())
         .filter(task -> !seen.contains(use(task.task())))
-        .forEach(
-            task ->
-                gaps.add(
-                    new Gap(
-                        task,
-                        Optional.empty(),
-                        hostsVary ? Cause.VARYING_LOOP : Cause.OTHER_PLAY)));
+        .forEach(task ->
+            gaps.add(
+                new Gap(
+                    task, Optional.empty(), hostsVary ? Cause.VARYING_LOOP : Cause.OTHER_PLAY)));
     return gaps.stream()
-        .filter(
-            gap ->
-                gap.instance().potential().includes()
-                    || !shared.tasks().preparer().isReadOnly(gap.instance()))
-        .map(
-            gap ->
-                Preview.of(
-                    gap,
-                    value ->
-                        shared
-                            .tasks()
-                            .expressions()
-                            .preview(
-                                value,
-                                gap.instance(),
-                                host.vars(),
-                                gap.instance().loopVars(0, gap.item()),
-                                _ -> false)))
+        .filter(gap ->
+            gap.instance().potential().includes()
+                || !shared.tasks().preparer().isReadOnly(gap.instance()))
+        .map(gap ->
+            Preview.of(
+                gap,
+                value ->
+                    shared
+                        .tasks()
+                        .expressions()
+                        .preview(
+                            value,
+                            gap.instance(),
+                            host.vars(),
+                            gap.instance().loopVars(0, gap.item()),
+                            _ -> false)))
         .toList();
   }
 
@@ -237,13 +230,12 @@ record LeftoverSearch(
     Map<Boolean, List<Candidate>> inspected =
         listed.stream()
             .collect(
-                Collectors.partitioningBy(
-                    each ->
-                        !each.isForeign()
-                            || (prune.isPresent()
-                                && each.addition()
-                                    .filter(found -> found.need() == Addition.Need.PRIMARY_GROUP)
-                                    .isEmpty())));
+                Collectors.partitioningBy(each ->
+                    !each.isForeign()
+                        || (prune.isPresent()
+                            && each.addition()
+                                .filter(found -> found.need() == Addition.Need.PRIMARY_GROUP)
+                                .isEmpty())));
     List<Candidate> probed = inspected.getOrDefault(true, List.of());
     Optional<Diagnostic> problem =
         Stream.concat(records.stream(), listed.stream().map(Candidate::owner))
@@ -310,11 +302,10 @@ record LeftoverSearch(
     if (!context.mode().check()) {
       found.forEach(survey::dropIfDeleted);
     }
-    found.replaceAll(
-        each ->
-            each.owner().session().equals(host.session())
-                ? survey.need(each, false).map(each::keptFor).orElse(each)
-                : each.keptBy(KeepRule.OTHER_CONNECTION));
+    found.replaceAll(each ->
+        each.owner().session().equals(host.session())
+            ? survey.need(each, false).map(each::keptFor).orElse(each)
+            : each.keptBy(KeepRule.OTHER_CONNECTION));
     mentions.apply(found);
     Copies.keepUnsaved(found, free);
     return Optional.of(found);
@@ -348,11 +339,10 @@ record LeftoverSearch(
       Optional<Supplier<String>> arguments,
       EventPublisher events) {
     List<Leftover> all = new ArrayList<>();
-    found.forEach(
-        (host, candidates) ->
-            Dependencies.settle(candidates).reversed().stream()
-                .filter(each -> !each.now().isAbsent())
-                .forEach(each -> all.add(each.on(host))));
+    found.forEach((host, candidates) ->
+        Dependencies.settle(candidates).reversed().stream()
+            .filter(each -> !each.now().isAbsent())
+            .forEach(each -> all.add(each.on(host))));
     if (!all.isEmpty() || suggestion.isPresent()) {
       events.publish(
           new Event.LeftoversFound(

@@ -31,15 +31,13 @@ final class MissingPlaces {
   void warn(EngineRun run, Function<HostName, Place> variableOf) {
     byHost.keySet().stream()
         .collect(Collectors.groupingBy(variableOf, LinkedHashMap::new, Collectors.toList()))
-        .forEach(
-            (variable, hosts) -> {
-              if (!isPending(run, hosts)) {
-                onNone(hosts)
-                    .forEach(
-                        place ->
-                            run.shared().tasks().events().warn(warning(place, variable, hosts)));
-              }
-            });
+        .forEach((variable, hosts) -> {
+          if (!isPending(run, hosts)) {
+            onNone(hosts)
+                .forEach(
+                    place -> run.shared().tasks().events().warn(warning(place, variable, hosts)));
+          }
+        });
   }
 
   private static boolean isPending(EngineRun run, List<HostName> hosts) {
@@ -53,10 +51,8 @@ final class MissingPlaces {
     return byHost.getOrDefault(hosts.getFirst(), List.of()).stream()
         .distinct()
         .filter(place -> !place.isUsual())
-        .filter(
-            place ->
-                hosts.stream()
-                    .allMatch(host -> byHost.getOrDefault(host, List.of()).contains(place)))
+        .filter(place ->
+            hosts.stream().allMatch(host -> byHost.getOrDefault(host, List.of()).contains(place)))
         .toList();
   }
 

@@ -53,16 +53,14 @@ final class PostponedTasks {
                     .run(List.of()))
         .tasks()
         .forEach(result -> open.putIfAbsent(result.host(), result));
-    open.forEach(
-        (name, result) ->
-            shared
-                .hosts()
-                .find(name)
-                .filter(host -> !host.isFailed())
-                .ifPresent(
-                    host ->
-                        new OwnTask("postponed", last, result.place(), shared.tasks())
-                            .end(List.of(host), Outcome.failed(problem(result)))));
+    open.forEach((name, result) ->
+        shared
+            .hosts()
+            .find(name)
+            .filter(host -> !host.isFailed())
+            .ifPresent(host ->
+                new OwnTask("postponed", last, result.place(), shared.tasks())
+                    .end(List.of(host), Outcome.failed(problem(result)))));
   }
 
   private static Diagnostic problem(TaskResult result) {
@@ -71,10 +69,9 @@ final class PostponedTasks {
         "Tasks were postponed because a service was down. "
             + result
                 .problem()
-                .map(
-                    found ->
-                        "\"%s\" still fails. %s: %s"
-                            .formatted(result.task(), found.summary(), found.detail()))
+                .map(found ->
+                    "\"%s\" still fails. %s: %s"
+                        .formatted(result.task(), found.summary(), found.detail()))
                 .orElse("\"%s\" has yet to run. Apply again.".formatted(result.task())));
   }
 }

@@ -115,12 +115,11 @@ final class Preflight {
       shared
           .hosts()
           .find(rejection.host())
-          .ifPresent(
-              host -> {
-                events.publish(new Event.TaskEnded(rejection, false));
-                host.count(Status.FAILED, Excuse.NONE);
-                host.exclude();
-              });
+          .ifPresent(host -> {
+            events.publish(new Event.TaskEnded(rejection, false));
+            host.count(Status.FAILED, Excuse.NONE);
+            host.exclude();
+          });
     }
     return true;
   }

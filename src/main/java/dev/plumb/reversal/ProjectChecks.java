@@ -70,37 +70,30 @@ final class ProjectChecks {
     try {
       EngineRun check = checked(other.apply(playbook, hosts), Set.of());
       baselines.add(new Baseline(check, () -> other.apply(playbook, hosts)));
-      found.forEach(
-          (name, all) ->
-              check
-                  .host(name)
-                  .ifPresent(
-                      host -> {
-                        HostSurvey survey = LeftoverSearch.of(check).survey(host, List.of());
-                        all.replaceAll(
-                            each ->
-                                host.differences().removes(each.now().id())
-                                    ? each
-                                    : judge(each, playbook.name(), survey));
-                        all.removeIf(
-                            each ->
-                                each.isForeign()
-                                    && each.stays()
-                                        .filter(
-                                            reason -> reason.rule() == KeepRule.DECLARED_ELSEWHERE)
-                                        .isPresent());
-                      }));
+      found.forEach((name, all) ->
+          check
+              .host(name)
+              .ifPresent(host -> {
+                HostSurvey survey = LeftoverSearch.of(check).survey(host, List.of());
+                all.replaceAll(each ->
+                    host.differences().removes(each.now().id())
+                        ? each
+                        : judge(each, playbook.name(), survey));
+                all.removeIf(each ->
+                    each.isForeign()
+                        && each.stays()
+                            .filter(reason -> reason.rule() == KeepRule.DECLARED_ELSEWHERE)
+                            .isPresent());
+              }));
     } catch (BadInputException e) {
       found
           .values()
-          .forEach(
-              all ->
-                  all.replaceAll(
-                      each ->
-                          each.keptBy(
-                              KeepRule.UNCHECKED_PLAYBOOK,
-                              playbook.name(),
-                              e.diagnostics().getFirst().summary())));
+          .forEach(all ->
+              all.replaceAll(each ->
+                  each.keptBy(
+                      KeepRule.UNCHECKED_PLAYBOOK,
+                      playbook.name(),
+                      e.diagnostics().getFirst().summary())));
     }
   }
 
@@ -140,17 +133,14 @@ final class ProjectChecks {
       }
       try {
         EngineRun after = checked(baseline.again().get(), markers);
-        before.forEach(
-            host ->
-                compare(host, after)
-                    .or(
-                        () ->
-                            Optional.of(Breakage.NOT_CHECKED)
-                                .filter(
-                                    _ ->
-                                        after.hasStopped(host.name())
-                                            && !baseline.before().hasStopped(host.name())))
-                    .ifPresent(broken -> found.put(host.name(), broken)));
+        before.forEach(host ->
+            compare(host, after)
+                .or(() ->
+                    Optional.of(Breakage.NOT_CHECKED)
+                        .filter(_ ->
+                            after.hasStopped(host.name())
+                                && !baseline.before().hasStopped(host.name())))
+                .ifPresent(broken -> found.put(host.name(), broken)));
       } catch (BadInputException e) {
         before.forEach(
             host -> found.put(host.name(), new Breakage("", e.diagnostics().getFirst().place())));

@@ -73,12 +73,11 @@ final class Protection {
     if (options.isGuarded()) {
       context
           .services()
-          .keepListsWith(
-              (session, as, listing) ->
-                  due.keeping(
-                      new DriftTracker.Owner(session, as),
-                      listing,
-                      health.passed(session.target().orElseThrow().host())));
+          .keepListsWith((session, as, listing) ->
+              due.keeping(
+                  new DriftTracker.Owner(session, as),
+                  listing,
+                  health.passed(session.target().orElseThrow().host())));
     }
   }
 
@@ -245,11 +244,10 @@ final class Protection {
     } else {
       health.warnOfNeverPassed();
       hosts.stream()
-          .filter(
-              host ->
-                  !options.isGuarded()
-                      && !outages.remaining(host.name()).isEmpty()
-                      && outages.isHarmful(host))
+          .filter(host ->
+              !options.isGuarded()
+                  && !outages.remaining(host.name()).isEmpty()
+                  && outages.isHarmful(host))
           .forEach(host -> failures.noteOutage(host, earlier.of(host)));
       due.finish(name -> run.host(name).filter(HostRun::isUnreachable).isEmpty());
     }
@@ -382,10 +380,9 @@ final class Protection {
     for (SavedRun interrupted : earlier.of(hosts)) {
       List<HostRun> still =
           hosts.stream()
-              .filter(
-                  host ->
-                      earlier.of(host).contains(interrupted)
-                          && !outages.remaining(host.name()).isEmpty())
+              .filter(host ->
+                  earlier.of(host).contains(interrupted)
+                      && !outages.remaining(host.name()).isEmpty())
               .toList();
       failures.undo(still, Optional.of(interrupted), turn.plays(), turn.play());
       afterUndo(still, turn);
@@ -454,19 +451,18 @@ final class Protection {
     Map<HostRun, String> lost = run.logins().findLost(hosts, turn.play());
     hosts.stream()
         .filter(lost::containsKey)
-        .forEach(
-            host ->
-                outages.report(
-                    host.name(),
-                    Outage.LOGIN,
-                    Diagnostic.error(
-                        "Login lost",
-                        "After the changes, %s accepts no new login:\n%s\nIf the playbook is meant to end plumb's access, add to the task or the play:\n    allow_lockout: true"
-                            .formatted(
-                                host.name(), context.events().masked(lost.getOrDefault(host, "")))),
-                    "login",
-                    List.of(host),
-                    turn.play()));
+        .forEach(host ->
+            outages.report(
+                host.name(),
+                Outage.LOGIN,
+                Diagnostic.error(
+                    "Login lost",
+                    "After the changes, %s accepts no new login:\n%s\nIf the playbook is meant to end plumb's access, add to the task or the play:\n    allow_lockout: true"
+                        .formatted(
+                            host.name(), context.events().masked(lost.getOrDefault(host, "")))),
+                "login",
+                List.of(host),
+                turn.play()));
     return lost.keySet();
   }
 

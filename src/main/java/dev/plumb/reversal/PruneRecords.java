@@ -32,12 +32,10 @@ record PruneRecords(TaskContext context, DriftTracker listed) {
   /** Returns the leftovers that leave the record. */
   private List<Candidate> settled(HostPrune host) {
     return host.leftovers().stream()
-        .filter(
-            each ->
-                each.goes()
-                    || (each.owner().session().target().equals(host.host().session().target())
-                        && ((each.now().isAbsent() && each.stays().isEmpty())
-                            || each.isForgotten())))
+        .filter(each ->
+            each.goes()
+                || (each.owner().session().target().equals(host.host().session().target())
+                    && ((each.now().isAbsent() && each.stays().isEmpty()) || each.isForgotten())))
         .toList();
   }
 
@@ -112,28 +110,27 @@ record PruneRecords(TaskContext context, DriftTracker listed) {
       }
     }
     host.needed()
-        .forEach(
-            (leftover, broken) -> {
-              Ledger ledger = context.applied().ledger(owner(host, leftover));
-              if (!leftover.isForeign()) {
-                ledger.put(leftover.key(), ledger.get(leftover.key()).withNeed(broken.task()));
-              }
-              context
-                  .events()
-                  .warn(
-                      Diagnostic.warning(
-                          "Leftover restored",
-                          broken.place().withoutText(),
-                          "On %s, %s needs the %s, so it stays. %s"
-                              .formatted(
-                                  host.host().name(),
-                                  broken.describe(),
-                                  context
-                                      .events()
-                                      .withoutSecrets(leftover.on(host.host().name()).describe()),
-                                  leftover.isForeign()
-                                      ? "Declare it, or add it to \"except\"."
-                                      : "Declare it again, or use --forget.")));
-            });
+        .forEach((leftover, broken) -> {
+          Ledger ledger = context.applied().ledger(owner(host, leftover));
+          if (!leftover.isForeign()) {
+            ledger.put(leftover.key(), ledger.get(leftover.key()).withNeed(broken.task()));
+          }
+          context
+              .events()
+              .warn(
+                  Diagnostic.warning(
+                      "Leftover restored",
+                      broken.place().withoutText(),
+                      "On %s, %s needs the %s, so it stays. %s"
+                          .formatted(
+                              host.host().name(),
+                              broken.describe(),
+                              context
+                                  .events()
+                                  .withoutSecrets(leftover.on(host.host().name()).describe()),
+                              leftover.isForeign()
+                                  ? "Declare it, or add it to \"except\"."
+                                  : "Declare it again, or use --forget.")));
+        });
   }
 }

@@ -72,12 +72,11 @@ final class PruneRun {
   Event.RunEnded run(List<Diagnostic> problems) {
     List<Event> trouble = new ArrayList<>();
     EngineRun check =
-        checks.first(
-            event -> {
-              if (isTrouble(event)) {
-                trouble.add(event);
-              }
-            });
+        checks.first(event -> {
+          if (isTrouble(event)) {
+            trouble.add(event);
+          }
+        });
     SortedMap<HostName, List<Candidate>> found = new TreeMap<>();
     AdditionSearch additions = new AdditionSearch(check, false);
     Event.RunEnded _ =
@@ -92,12 +91,9 @@ final class PruneRun {
       // What goes only with a unit file stays if that does.
       found
           .values()
-          .forEach(
-              all ->
-                  all.removeIf(
-                      each ->
-                          !each.isForeign()
-                              && (each.addition().isEmpty() || !each.entry().isDropped())));
+          .forEach(all ->
+              all.removeIf(each ->
+                  !each.isForeign() && (each.addition().isEmpty() || !each.entry().isDropped())));
     }
     check.requireKnownHosts();
     if (!found.values().stream().allMatch(List::isEmpty)) {
@@ -114,29 +110,20 @@ final class PruneRun {
           trouble.forEach(context.events()::publish);
           found
               .keySet()
-              .forEach(
-                  host ->
-                      additions
-                          .problems(host)
-                          .forEach(
-                              why -> {
-                                warn(
-                                    "Undeclared things unknown",
-                                    Place.NONE,
-                                    "On "
-                                        + host
-                                        + ", "
-                                        + context.events().withoutSecrets(why)
-                                        + ".");
-                                run.host(host)
-                                    .ifPresent(
-                                        each ->
-                                            each.count(
-                                                context.mode().check()
-                                                    ? Status.UNKNOWN
-                                                    : Status.REFUSED,
-                                                Excuse.NONE));
-                              }));
+              .forEach(host ->
+                  additions
+                      .problems(host)
+                      .forEach(why -> {
+                        warn(
+                            "Undeclared things unknown",
+                            Place.NONE,
+                            "On " + host + ", " + context.events().withoutSecrets(why) + ".");
+                        run.host(host)
+                            .ifPresent(each ->
+                                each.count(
+                                    context.mode().check() ? Status.UNKNOWN : Status.REFUSED,
+                                    Excuse.NONE));
+                      }));
           prune(check, found, work);
         },
         this::endOfLog);
@@ -165,14 +152,12 @@ final class PruneRun {
   private void prune(
       EngineRun check, SortedMap<HostName, List<Candidate>> found, List<Restorations.Work> work) {
     Stream.concat(prune.named().stream(), prune.forgotten().stream())
-        .filter(
-            name ->
-                found.values().stream()
-                    .flatMap(List::stream)
-                    .noneMatch(each -> each.matches(List.of(name))))
-        .forEach(
-            name ->
-                warn("No such leftover", Place.NONE, "No leftover has the name \"" + name + "\"."));
+        .filter(name ->
+            found.values().stream()
+                .flatMap(List::stream)
+                .noneMatch(each -> each.matches(List.of(name))))
+        .forEach(name ->
+            warn("No such leftover", Place.NONE, "No leftover has the name \"" + name + "\"."));
     List<HostPrune> hosts = new ArrayList<>();
     for (Restorations.Work each : work) {
       HostRun checked = check.host(each.host().name()).orElseThrow();
@@ -233,17 +218,13 @@ final class PruneRun {
     boolean applyHelps =
         isUndone
             || inUse.stream()
-                .anyMatch(
-                    each ->
-                        each.entry().uses().stream()
-                            .map(TaskUse::keys)
-                            .noneMatch(pending::contains));
+                .anyMatch(each ->
+                    each.entry().uses().stream().map(TaskUse::keys).noneMatch(pending::contains));
     if (applyHelps) {
-      leftovers.replaceAll(
-          each ->
-              each.isForeign() && !survey.awaitsApply(each)
-                  ? each
-                  : each.keptBy(KeepRule.HOST_NOT_APPLIED));
+      leftovers.replaceAll(each ->
+          each.isForeign() && !survey.awaitsApply(each)
+              ? each
+              : each.keptBy(KeepRule.HOST_NOT_APPLIED));
       warn(
           "Host has pending changes",
           Place.NONE,
@@ -377,11 +358,8 @@ final class PruneRun {
     for (HostPrune each : hosts) {
       each.work()
           .recordLines()
-          .forEach(
-              (as, lines) ->
-                  context
-                      .applied()
-                      .amend(new DriftTracker.Owner(each.host().session(), as), lines));
+          .forEach((as, lines) ->
+              context.applied().amend(new DriftTracker.Owner(each.host().session(), as), lines));
       List<String> rest = plan.remaining(each.host());
       if (!rest.isEmpty()) {
         warn(
@@ -402,14 +380,13 @@ final class PruneRun {
         TASK, hosts.stream().map(each -> each.removing(each.removals(false))).toList());
     checks
         .breakages(names(hosts), markers)
-        .forEach(
-            (name, broken) -> {
-              unverified.add(name);
-              fail(
-                  run.host(name).orElseThrow(),
-                  broken,
-                  "plumb cannot restore accounts and packages. Apply the playbook.");
-            });
+        .forEach((name, broken) -> {
+          unverified.add(name);
+          fail(
+              run.host(name).orElseThrow(),
+              broken,
+              "plumb cannot restore accounts and packages. Apply the playbook.");
+        });
   }
 
   /** Removes the markers that only restored things have caused. */

@@ -37,20 +37,18 @@ public final class PruningApply implements RunExecutor {
       Function<EventSink, Engine> engines, Reversal.Prune removal, EventSink events) {
     this.events = events;
     this.apply =
-        engines.apply(
-            event -> {
-              if (!(event instanceof Event.RunEnded || event instanceof Event.LeftoversFound)) {
-                events.accept(event);
-              }
-            });
+        engines.apply(event -> {
+          if (!(event instanceof Event.RunEnded || event instanceof Event.LeftoversFound)) {
+            events.accept(event);
+          }
+        });
     this.prune =
         new Reversals(
-                engines.apply(
-                    event -> {
-                      if (!(event instanceof Event.RunStarted || event instanceof Event.RunEnded)) {
-                        events.accept(event);
-                      }
-                    }))
+                engines.apply(event -> {
+                  if (!(event instanceof Event.RunStarted || event instanceof Event.RunEnded)) {
+                    events.accept(event);
+                  }
+                }))
             .executor(removal);
   }
 
@@ -64,12 +62,11 @@ public final class PruningApply implements RunExecutor {
       unfinished.addAll(applied.notAttempted());
       applied
           .hosts()
-          .forEach(
-              (host, counts) -> {
-                if (counts.isUnfinished()) {
-                  unfinished.add(host);
-                }
-              });
+          .forEach((host, counts) -> {
+            if (counts.isUnfinished()) {
+              unfinished.add(host);
+            }
+          });
       if (!applied.interrupted() && !unfinished.containsAll(applied.hosts().keySet())) {
         inventory.forgetAdditions();
         RecordOptions records = options.records();
@@ -104,22 +101,21 @@ public final class PruningApply implements RunExecutor {
     SortedMap<HostName, HostSummary> hosts = new TreeMap<>(applied.hosts());
     pruned
         .hosts()
-        .forEach(
-            (host, counts) ->
-                hosts.merge(
-                    host,
-                    counts,
-                    (one, other) ->
-                        new HostSummary(
-                            one.ok() + other.ok(),
-                            one.changed() + other.changed(),
-                            one.unknown() + other.unknown(),
-                            one.skipped() + other.skipped(),
-                            one.failed() + other.failed(),
-                            one.refused() + other.refused(),
-                            one.unreachable() || other.unreachable(),
-                            one.locked() || other.locked(),
-                            one.roundTrips() + other.roundTrips())));
+        .forEach((host, counts) ->
+            hosts.merge(
+                host,
+                counts,
+                (one, other) ->
+                    new HostSummary(
+                        one.ok() + other.ok(),
+                        one.changed() + other.changed(),
+                        one.unknown() + other.unknown(),
+                        one.skipped() + other.skipped(),
+                        one.failed() + other.failed(),
+                        one.refused() + other.refused(),
+                        one.unreachable() || other.unreachable(),
+                        one.locked() || other.locked(),
+                        one.roundTrips() + other.roundTrips())));
     SortedMap<HostName, List<String>> undone = new TreeMap<>(applied.undone());
     undone.putAll(pruned.undone());
     Map<HostName, HealthAfterUndo> health = new HashMap<>(applied.health());

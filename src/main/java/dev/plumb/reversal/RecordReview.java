@@ -109,12 +109,11 @@ public record RecordReview(List<String> adopted, List<String> dropped, Consumer<
     List<String> made =
         entries.stream()
             .filter(each -> each.made().isPresent())
-            .map(
-                each ->
-                    each.made().orElseThrow().kind()
-                        + " "
-                        + each.shownName()
-                        + (each.isDropped() ? " (no longer declared)" : ""))
+            .map(each ->
+                each.made().orElseThrow().kind()
+                    + " "
+                    + each.shownName()
+                    + (each.isDropped() ? " (no longer declared)" : ""))
             .sorted()
             .toList();
     found.accept(

@@ -127,12 +127,11 @@ final class Regressions {
         ? Optional.empty()
         : Optional.of(server(host, calls))
             .filter(server -> server != Server.FOREIGN)
-            .map(
-                server ->
-                    new Regression(
-                        test.instance(),
-                        isSame || (server == Server.UNKNOWN && mayWork),
-                        server == Server.OWN && !mayWork));
+            .map(server ->
+                new Regression(
+                    test.instance(),
+                    isSame || (server == Server.UNKNOWN && mayWork),
+                    server == Server.OWN && !mayWork));
   }
 
   Optional<Regression> of(HostRun host) {

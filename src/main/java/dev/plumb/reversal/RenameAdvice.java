@@ -47,13 +47,12 @@ final class RenameAdvice {
                         && (host.summary().failed() > 0
                             || !run.outages().remaining(host.name()).isEmpty()),
                 project));
-    preflight.ifPresent(
-        check ->
-            all.addAll(
-                of(
-                    check,
-                    host -> run.host(host.name()).filter(HostRun::isExcluded).isPresent(),
-                    project)));
+    preflight.ifPresent(check ->
+        all.addAll(
+            of(
+                check,
+                host -> run.host(host.name()).filter(HostRun::isExcluded).isPresent(),
+                project)));
     if (!all.isEmpty()) {
       // Reports print the failure now, and so before its advice.
       context.events().publish(new Event.TaskStarted(PruneRun.TASK, PruneRun.TASK, Place.NONE));
@@ -82,23 +81,21 @@ final class RenameAdvice {
               .findFirst()
               .map(ended::get)
               .filter(task -> !mayHaveLostItem(use, host) || host.differences().differs(task))
-              .ifPresent(
-                  task ->
-                      byTask
-                          .computeIfAbsent(task, _ -> new TreeSet<>())
-                          .add(leftover.entry().shownName()));
+              .ifPresent(task ->
+                  byTask
+                      .computeIfAbsent(task, _ -> new TreeSet<>())
+                      .add(leftover.entry().shownName()));
         }
       }
     }
     return byTask.entrySet().stream()
-        .map(
-            each ->
-                Diagnostic.warning(
-                    "Leftover may collide",
-                    each.getKey().location().place().withoutText(),
-                    "This task no longer declares %s, but no prune has removed that. If it is the cause of the error, let an apply remove it:\n    plumb apply %s --prune"
-                        .formatted(
-                            Samples.of(List.copyOf(each.getValue())), project.arguments().get())))
+        .map(each ->
+            Diagnostic.warning(
+                "Leftover may collide",
+                each.getKey().location().place().withoutText(),
+                "This task no longer declares %s, but no prune has removed that. If it is the cause of the error, let an apply remove it:\n    plumb apply %s --prune"
+                    .formatted(
+                        Samples.of(List.copyOf(each.getValue())), project.arguments().get())))
         .toList();
   }
 

@@ -50,10 +50,8 @@ record RenameSearch(
     leftovers.values().forEach(all -> all.replaceAll(prune::mayForget));
     leftovers
         .entrySet()
-        .removeIf(
-            each ->
-                Replacement.among(each.getValue(), check.host(each.getKey()).orElseThrow())
-                    .isEmpty());
+        .removeIf(each ->
+            Replacement.among(each.getValue(), check.host(each.getKey()).orElseThrow()).isEmpty());
     if (leftovers.isEmpty()) {
       return Optional.empty();
     }
@@ -146,30 +144,28 @@ record RenameSearch(
   /** Takes leftovers out of the view of a check's validators, at the tasks that replace them. */
   static void hide(Map<HostName, List<Replacement>> gone, EngineRun check) {
     TaskContext context = check.shared().tasks();
-    gone.forEach(
-        (name, all) -> {
-          List<Replacement> due = new ArrayList<>(all);
-          context
-              .interceptors()
-              .put(
-                  name,
-                  (call, attempt) -> {
-                    due.stream()
-                        .filter(each -> each.isOf(call.instance()))
-                        .flatMap(each -> each.leftovers().stream())
-                        .map(Candidate::now)
-                        .filter(Thing::isPath)
-                        .forEach(
-                            old ->
-                                context
-                                    .validations()
-                                    .addRemoval(
-                                        call.instance(),
-                                        check.host(name).orElseThrow(),
-                                        RemotePath.of(old.file())));
-                    due.removeIf(each -> each.isOf(call.instance()));
-                    return attempt.get();
-                  });
-        });
+    gone.forEach((name, all) -> {
+      List<Replacement> due = new ArrayList<>(all);
+      context
+          .interceptors()
+          .put(
+              name,
+              (call, attempt) -> {
+                due.stream()
+                    .filter(each -> each.isOf(call.instance()))
+                    .flatMap(each -> each.leftovers().stream())
+                    .map(Candidate::now)
+                    .filter(Thing::isPath)
+                    .forEach(old ->
+                        context
+                            .validations()
+                            .addRemoval(
+                                call.instance(),
+                                check.host(name).orElseThrow(),
+                                RemotePath.of(old.file())));
+                due.removeIf(each -> each.isOf(call.instance()));
+                return attempt.get();
+              });
+    });
   }
 }

@@ -64,11 +64,10 @@ final class Renames {
     return new Collisions(
         new EarlyRemoval(run, host, new PruneRecords(context, search.listed())),
         all.stream()
-            .map(
-                each ->
-                    new Rename(
-                        new SuccessorWatch(host, each, context),
-                        rejected.contains(each) || each.isDropIn()))
+            .map(each ->
+                new Rename(
+                    new SuccessorWatch(host, each, context),
+                    rejected.contains(each) || each.isDropIn()))
             .toList(),
         Collections.max(List.of(MIN_SETTLE, run.options().records().settle().time())));
   }
@@ -101,11 +100,10 @@ final class Renames {
   boolean lacksSuccessor(HostRun host) {
     return Stream.ofNullable(open.get(host.name()))
         .flatMap(each -> each.renames().stream())
-        .anyMatch(
-            each ->
-                (each.removal.isPresent() || !each.suspects.isEmpty())
-                    && isBroken(each, host)
-                    && (each.isGone || each.running().isEmpty()));
+        .anyMatch(each ->
+            (each.removal.isPresent() || !each.suspects.isEmpty())
+                && isBroken(each, host)
+                && (each.isGone || each.running().isEmpty()));
   }
 
   private boolean isBroken(Rename rename, HostRun host) {

@@ -83,20 +83,17 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
             && hasSuccessor(unit.name())
             && goes.test(unit.name())
         : successors.stream()
-            .anyMatch(
-                each ->
-                    each.isNew()
-                        && item.describe().equals(each.path())
-                        && goes.test(RemotePath.of(each.path()).name()));
+            .anyMatch(each ->
+                each.isNew()
+                    && item.describe().equals(each.path())
+                    && goes.test(RemotePath.of(each.path()).name()));
   }
 
   /** systemd merges all drop-ins of a unit, so a new one is never on trial beside the former. */
   boolean isDropIn() {
     return successors.stream()
-        .allMatch(
-            each ->
-                each.isNew()
-                    && each.path().matches(".*/systemd/(system|user)/[^/]+\\.d/[^/]+\\.conf"));
+        .allMatch(each ->
+            each.isNew() && each.path().matches(".*/systemd/(system|user)/[^/]+\\.d/[^/]+\\.conf"));
   }
 
   boolean hasUnit() {
@@ -148,11 +145,10 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
     Map<List<String>, List<HostDifferences.Declared>> byTaskAndDirectory = new HashMap<>();
     for (HostDifferences.Declared each : checked.differences().declared()) {
       keys.computeIfAbsent(each.task().task(), TaskUse::keys)
-          .forEach(
-              key ->
-                  byTaskAndDirectory
-                      .computeIfAbsent(List.of(key, directory(each.path())), _ -> new ArrayList<>())
-                      .add(each));
+          .forEach(key ->
+              byTaskAndDirectory
+                  .computeIfAbsent(List.of(key, directory(each.path())), _ -> new ArrayList<>())
+                  .add(each));
     }
     Map<String, List<HostDifferences.Declared>> tasks = new HashMap<>();
     for (Candidate leftover :
@@ -160,11 +156,10 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
       for (TaskUse use : leftover.entry().uses()) {
         List<HostDifferences.Declared> beside =
             use.keys().stream()
-                .flatMap(
-                    key ->
-                        byTaskAndDirectory
-                            .getOrDefault(List.of(key, directory(leftover.now().file())), List.of())
-                            .stream())
+                .flatMap(key ->
+                    byTaskAndDirectory
+                        .getOrDefault(List.of(key, directory(leftover.now().file())), List.of())
+                        .stream())
                 .toList();
         List<HostDifferences.Declared> added =
             beside.stream().filter(HostDifferences.Declared::isNew).toList();
@@ -187,15 +182,13 @@ record Replacement(List<HostDifferences.Declared> successors, List<Candidate> le
                 .toList())
         .stream()
         .filter(Candidate::goes)
-        .forEach(
-            each ->
-                found
-                    .computeIfAbsent(
-                        group(each),
-                        name ->
-                            new Replacement(tasks.getOrDefault(name, List.of()), new ArrayList<>()))
-                    .leftovers()
-                    .add(each));
+        .forEach(each ->
+            found
+                .computeIfAbsent(
+                    group(each),
+                    name -> new Replacement(tasks.getOrDefault(name, List.of()), new ArrayList<>()))
+                .leftovers()
+                .add(each));
     return List.copyOf(found.values());
   }
 

@@ -117,63 +117,58 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
     for (PlayRun play : plays) {
       names(play).forEach(existing::add);
       play.hosts()
-          .forEach(
-              host ->
-                  playsOfHosts
-                      .computeIfAbsent(host.name(), _ -> new LinkedHashMap<>())
-                      .put(play, host));
+          .forEach(host ->
+              playsOfHosts
+                  .computeIfAbsent(host.name(), _ -> new LinkedHashMap<>())
+                  .put(play, host));
     }
     for (Work work : all) {
       Map<PlayRun, HostRun> own = playsOfHosts.getOrDefault(work.host().name(), Map.of());
       HandlerMarkers.removeRepeated(work.handlers());
       work.due().clear();
       work.handlers()
-          .forEach(
-              (marker, as) -> {
-                String name = HandlerMarkers.name(marker);
-                // Another use of a role serves another application.
-                String general = HandlerMarkers.hasUse(marker) ? marker : name;
-                List<String> namesakes =
-                    existing.contains(name)
-                        ? List.of(general)
-                        : own.keySet().stream()
-                            .flatMap(Restorations::names)
-                            .filter(
-                                each ->
-                                    HandlerMarkers.label(each).equals(HandlerMarkers.label(name)))
-                            .distinct()
-                            .toList();
-                Stream.concat(
-                        Stream.of(marker), namesakes.stream().filter(_ -> namesakes.size() == 1))
-                    .map(each -> find(each, as, own))
-                    .filter(found -> !found.isEmpty())
-                    .findFirst()
-                    .ifPresentOrElse(
-                        work.due()::addAll,
-                        () -> {
-                          // If only other hosts have the handler, it stays pending until this one
-                          // has it again.
-                          work.due()
-                              .addAll(
-                                  find(
-                                      general,
-                                      as,
-                                      plays.stream()
-                                          .collect(
-                                              Collectors.toMap(
-                                                  play -> play,
-                                                  _ -> work.host(),
-                                                  (one, _) -> one,
-                                                  LinkedHashMap::new))));
-                          warn.accept(
-                              Diagnostic.warning(
-                                  "Handler not run",
-                                  Place.NONE,
-                                  "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
-                                      .formatted(
-                                          HandlerMarkers.label(marker), work.host().name())));
-                        });
-              });
+          .forEach((marker, as) -> {
+            String name = HandlerMarkers.name(marker);
+            // Another use of a role serves another application.
+            String general = HandlerMarkers.hasUse(marker) ? marker : name;
+            List<String> namesakes =
+                existing.contains(name)
+                    ? List.of(general)
+                    : own.keySet().stream()
+                        .flatMap(Restorations::names)
+                        .filter(
+                            each -> HandlerMarkers.label(each).equals(HandlerMarkers.label(name)))
+                        .distinct()
+                        .toList();
+            Stream.concat(Stream.of(marker), namesakes.stream().filter(_ -> namesakes.size() == 1))
+                .map(each -> find(each, as, own))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .ifPresentOrElse(
+                    work.due()::addAll,
+                    () -> {
+                      // If only other hosts have the handler, it stays pending until this one
+                      // has it again.
+                      work.due()
+                          .addAll(
+                              find(
+                                  general,
+                                  as,
+                                  plays.stream()
+                                      .collect(
+                                          Collectors.toMap(
+                                              play -> play,
+                                              _ -> work.host(),
+                                              (one, _) -> one,
+                                              LinkedHashMap::new))));
+                      warn.accept(
+                          Diagnostic.warning(
+                              "Handler not run",
+                              Place.NONE,
+                              "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
+                                  .formatted(HandlerMarkers.label(marker), work.host().name())));
+                    });
+          });
     }
   }
 
@@ -184,14 +179,13 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
   /** Returns the handlers of a marker in the first play that has some. */
   private static List<Due> find(String marker, RunAs as, Map<PlayRun, HostRun> plays) {
     List<Due> found = new ArrayList<>();
-    plays.forEach(
-        (play, host) -> {
-          if (found.isEmpty()) {
-            play.handlers()
-                .find(marker, host)
-                .forEach((handler, present) -> found.add(new Due(play, handler, present, as)));
-          }
-        });
+    plays.forEach((play, host) -> {
+      if (found.isEmpty()) {
+        play.handlers()
+            .find(marker, host)
+            .forEach((handler, present) -> found.add(new Due(play, handler, present, as)));
+      }
+    });
     return found;
   }
 
@@ -259,19 +253,15 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
     TaskContext context = shared.tasks();
     HostSession session = work.host().session();
     work.recordLines()
-        .forEach(
-            (as, lines) -> {
-              lock(session, as);
-              DriftTracker.Owner owner = new DriftTracker.Owner(session, as);
-              context
-                  .undo()
-                  .note(
-                      owner,
-                      context.applied().amend(owner, lines),
-                      work.host().name(),
-                      work.markers());
-              context.applied().save(owner, List.of());
-            });
+        .forEach((as, lines) -> {
+          lock(session, as);
+          DriftTracker.Owner owner = new DriftTracker.Owner(session, as);
+          context
+              .undo()
+              .note(
+                  owner, context.applied().amend(owner, lines), work.host().name(), work.markers());
+          context.applied().save(owner, List.of());
+        });
   }
 
   static void lock(HostSession session, RunAs as) {
@@ -384,10 +374,8 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
       for (Work work : due) {
         work.due().stream()
             .filter(each -> each.play().equals(play))
-            .forEach(
-                each ->
-                    run.handlers()
-                        .notifyMarked(work.host(), each.handler(), each.marker(), each.as()));
+            .forEach(each ->
+                run.handlers().notifyMarked(work.host(), each.handler(), each.marker(), each.as()));
       }
       vars.playHosts(
           EngineRun.names(play.target().hosts()), EngineRun.names(play.hosts()), _ -> false);

@@ -76,10 +76,9 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
         call.footprint().resources().stream()
             .filter(use -> use.manages() && use.access() != ResourceUse.Access.REMOVES)
             .map(ResourceUse::resource)
-            .filter(
-                unit ->
-                    unit.kind().equals(Resource.RUNNING_SERVICE)
-                        || (outcome.failed() && unit.kind().equals(Resource.ENABLED_SERVICE)))
+            .filter(unit ->
+                unit.kind().equals(Resource.RUNNING_SERVICE)
+                    || (outcome.failed() && unit.kind().equals(Resource.ENABLED_SERVICE)))
             .map(Resource::name);
     Stream<String> commanded =
         commandLines(call, outcome)
@@ -88,11 +87,10 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
             .flatMap(order -> order.words().stream())
             .filter(word -> word.matches("\\w[\\w:.-]*(@[\\w:-][\\w:.-]*)?"));
     return Stream.concat(declared, commanded)
-        .map(
-            name ->
-                name.matches(".*\\.(service|socket|timer|path|target|(auto)?mount)")
-                    ? name
-                    : name + ".service")
+        .map(name ->
+            name.matches(".*\\.(service|socket|timer|path|target|(auto)?mount)")
+                ? name
+                : name + ".service")
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -100,11 +98,10 @@ record SuccessorWatch(HostRun host, Replacement replacement, TaskContext context
   static Stream<List<String>> commandLines(ModuleCall<?, ?> call, Outcome outcome) {
     return call.steps(outcome.changes()).stream()
         .filter(_ -> call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE))
-        .flatMap(
-            step ->
-                step instanceof Step.Run(Command command)
-                    ? Stream.of(command.words())
-                    : Stream.empty());
+        .flatMap(step ->
+            step instanceof Step.Run(Command command)
+                ? Stream.of(command.words())
+                : Stream.empty());
   }
 
   /** Watches some units until one fails, or the time is over. Empty if the host does not answer. */

@@ -69,9 +69,8 @@ record UndoBatches(Restorations restorations, String task, List<PlayRun> plays) 
       List<List<HostRun>> inner = play.batchesOfBlock();
       for (List<HostRun> batch : inner) {
         if (play.target().batches().size() > 1 || inner.size() > 1) {
-          batch.forEach(
-              host ->
-                  rolling.computeIfAbsent(host.name(), _ -> new ArrayList<>()).add(sizes.size()));
+          batch.forEach(host ->
+              rolling.computeIfAbsent(host.name(), _ -> new ArrayList<>()).add(sizes.size()));
         }
         playOf.add(play);
         sizes.add(batch.size());

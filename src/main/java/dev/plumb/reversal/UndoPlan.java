@@ -96,24 +96,19 @@ final class UndoPlan {
             .collect(Collectors.toSet());
     Map<String, Restorations.Work> byName =
         work.stream().collect(Collectors.toMap(each -> each.host().name().value(), each -> each));
-    logs.forEach(
-        (host, byUser) -> {
-          Stream.concat(
-                  known.apply(host).stream(),
-                  byUser.values().stream().flatMap(log -> log.others().stream()))
-              .filter(other -> !found.contains(other.id()))
-              .forEach(other -> stays(host).add(describe(other, byName.containsKey(other.host()))));
-          byUser.forEach(
-              (as, log) ->
-                  log.handlers()
-                      .forEach(
-                          (name, markers) ->
-                              Optional.ofNullable(byName.get(name))
-                                  .ifPresent(
-                                      each ->
-                                          markers.forEach(
-                                              marker -> each.handlers().putIfAbsent(marker, as)))));
-        });
+    logs.forEach((host, byUser) -> {
+      Stream.concat(
+              known.apply(host).stream(),
+              byUser.values().stream().flatMap(log -> log.others().stream()))
+          .filter(other -> !found.contains(other.id()))
+          .forEach(other -> stays(host).add(describe(other, byName.containsKey(other.host()))));
+      byUser.forEach((as, log) ->
+          log.handlers()
+              .forEach((name, markers) ->
+                  Optional.ofNullable(byName.get(name))
+                      .ifPresent(each ->
+                          markers.forEach(marker -> each.handlers().putIfAbsent(marker, as)))));
+    });
     work.forEach(each -> HandlerMarkers.removeRepeated(each.handlers()));
   }
 
@@ -147,65 +142,58 @@ final class UndoPlan {
     Map<String, RestoreCall> latest = new HashMap<>();
     calls.forEach(call -> latest.putIfAbsent(call.item().describe(), call));
     Set<String> refused = new HashSet<>();
-    byUser.forEach(
-        (as, log) -> {
-          stays(host).addAll(log.stays());
-          List<Restoration> own =
-              calls.stream()
-                  .filter(
-                      call ->
-                          call.as().equals(as)
-                              && call.equals(latest.get(call.item().describe()))
-                              && call.repeated().isEmpty())
-                  .map(RestoreCall::item)
-                  .toList();
-          List<Plan<?>> plans = plans(each.host().session(), as, own);
-          for (int i = 0; i < own.size(); i++) {
-            Plan<?> plan =
-                plans.get(i) instanceof Plan.Needed
-                    ? laterOwner(
-                            own.get(i), run, log, new DriftTracker.Owner(each.host().session(), as))
-                        .<Plan<?>>map(
-                            playbook ->
-                                Plan.refused(
-                                    "Declared since",
-                                    "The playbook %s has declared it after the run, so it stays. An undo with --partial restores the rest."
-                                        .formatted(playbook)))
-                        .orElse(plans.get(i))
-                    : plans.get(i);
-            if (plan instanceof Plan.Refused<?>(Diagnostic why, _)) {
-              if (own.get(i) instanceof Restoration.OfThing(Thing left, _)
-                  && left.kind().equals(UndoScope.CHECKOUT)) {
-                // An undo with --partial has always succeeded beside a checkout that stays.
-                context.events().warn(why.asWarning());
-                stays(host).add(own.get(i).describe());
-              } else if (why.isError()) {
-                refuse(host, own.get(i).describe(), why);
-              } else {
-                context.events().warn(why);
-                directories
-                    .computeIfAbsent(host, _ -> new ArrayList<>())
-                    .add(own.get(i).describe());
-              }
-              refused.add(own.get(i).describe());
-            } else if (!(plans.get(i) instanceof Plan.InSync)) {
-              each.recordLines().put(as, log.recordLines());
-              if (own.get(i) instanceof FormerFile file) {
-                file.keptAt()
-                    .ifPresent(
-                        path -> kept.computeIfAbsent(host, _ -> new ArrayList<>()).add(path));
-              }
-            }
+    byUser.forEach((as, log) -> {
+      stays(host).addAll(log.stays());
+      List<Restoration> own =
+          calls.stream()
+              .filter(call ->
+                  call.as().equals(as)
+                      && call.equals(latest.get(call.item().describe()))
+                      && call.repeated().isEmpty())
+              .map(RestoreCall::item)
+              .toList();
+      List<Plan<?>> plans = plans(each.host().session(), as, own);
+      for (int i = 0; i < own.size(); i++) {
+        Plan<?> plan =
+            plans.get(i) instanceof Plan.Needed
+                ? laterOwner(
+                        own.get(i), run, log, new DriftTracker.Owner(each.host().session(), as))
+                    .<Plan<?>>map(playbook ->
+                        Plan.refused(
+                            "Declared since",
+                            "The playbook %s has declared it after the run, so it stays. An undo with --partial restores the rest."
+                                .formatted(playbook)))
+                    .orElse(plans.get(i))
+                : plans.get(i);
+        if (plan instanceof Plan.Refused<?>(Diagnostic why, _)) {
+          if (own.get(i) instanceof Restoration.OfThing(Thing left, _)
+              && left.kind().equals(UndoScope.CHECKOUT)) {
+            // An undo with --partial has always succeeded beside a checkout that stays.
+            context.events().warn(why.asWarning());
+            stays(host).add(own.get(i).describe());
+          } else if (why.isError()) {
+            refuse(host, own.get(i).describe(), why);
+          } else {
+            context.events().warn(why);
+            directories.computeIfAbsent(host, _ -> new ArrayList<>()).add(own.get(i).describe());
           }
-        });
+          refused.add(own.get(i).describe());
+        } else if (!(plans.get(i) instanceof Plan.InSync)) {
+          each.recordLines().put(as, log.recordLines());
+          if (own.get(i) instanceof FormerFile file) {
+            file.keptAt()
+                .ifPresent(path -> kept.computeIfAbsent(host, _ -> new ArrayList<>()).add(path));
+          }
+        }
+      }
+    });
     // A directory stays with what stays in it.
     calls.stream()
         .filter(call -> !refused.contains(call.item().describe()))
-        .filter(
-            call ->
-                !(call.item() instanceof FormerFile file)
-                    || file.before().isDirectory()
-                    || refused.stream().noneMatch(path -> path.startsWith(file.path() + "/")))
+        .filter(call ->
+            !(call.item() instanceof FormerFile file)
+                || file.before().isDirectory()
+                || refused.stream().noneMatch(path -> path.startsWith(file.path() + "/")))
         .forEach(each.calls()::add);
   }
 
@@ -220,10 +208,9 @@ final class UndoPlan {
         : context.applied().ledger(owner).of(PathThings.id(file.path())).entrySet().stream()
             .filter(entry -> !log.recordLines().contains(entry.getKey()))
             .map(entry -> entry.getValue().holder())
-            .filter(
-                holder ->
-                    !holder.playbook().equals(run.by().playbook())
-                        || context.applied().checkout().isOtherInventory(holder.inventory()))
+            .filter(holder ->
+                !holder.playbook().equals(run.by().playbook())
+                    || context.applied().checkout().isOtherInventory(holder.inventory()))
             .map(Holder::playbook)
             .findFirst();
   }
@@ -233,18 +220,17 @@ final class UndoPlan {
         Probe.all(
             items.stream()
                 .map(item -> item.probe(restorations.modules()))
-                .map(
-                    probe ->
-                        new Probe<Plan<?>>(
-                            probe.questions(),
-                            answers ->
-                                Reading.<Plan<?>>of(
-                                    switch (probe.read(answers)) {
-                                      case Reading.Observed<Restoration.Outlook>(var outlook) ->
-                                          outlook.plan();
-                                      case Reading.Unreadable<Restoration.Outlook>(String why) ->
-                                          Plan.refused("State unknown", why);
-                                    })))
+                .map(probe ->
+                    new Probe<Plan<?>>(
+                        probe.questions(),
+                        answers ->
+                            Reading.<Plan<?>>of(
+                                switch (probe.read(answers)) {
+                                  case Reading.Observed<Restoration.Outlook>(var outlook) ->
+                                      outlook.plan();
+                                  case Reading.Unreadable<Restoration.Outlook>(String why) ->
+                                      Plan.refused("State unknown", why);
+                                })))
                 .toList());
     return session.queryNow(RoundTrip.Cause.LATER_PROBES, as, all)
             instanceof Reading.Observed<List<Plan<?>>>(var plans)
@@ -306,10 +292,9 @@ final class UndoPlan {
   /** Returns the users who have a log on each host. */
   List<DriftTracker.Owner> owners() {
     return work.stream()
-        .flatMap(
-            each ->
-                logs.getOrDefault(each.host().name(), Map.of()).keySet().stream()
-                    .map(as -> new DriftTracker.Owner(each.host().session(), as)))
+        .flatMap(each ->
+            logs.getOrDefault(each.host().name(), Map.of()).keySet().stream()
+                .map(as -> new DriftTracker.Owner(each.host().session(), as)))
         .toList();
   }
 
@@ -331,24 +316,22 @@ final class UndoPlan {
         work,
         each ->
             Map.copyOf(each.handlers())
-                .forEach(
-                    (marker, as) -> {
-                      HostRun host = each.host();
-                      if (!host.handlers().hasStarted(marker)
-                          && !context
-                              .undo()
-                              .repetitions(host.name())
-                              .completesSequence(marker, host.handlers()::hasPassed)) {
-                        each.handlers().remove(marker);
-                        if (!refusals.containsKey(host.name())
-                            && logs.getOrDefault(host.name(), Map.of()).values().stream()
-                                .noneMatch(
-                                    log -> log.stillDue().contains(HandlerMarkers.name(marker)))) {
-                          needless.add(
-                              Map.entry(host, () -> Restorations.withdraw(host, marker, as)));
-                        }
-                      }
-                    }));
+                .forEach((marker, as) -> {
+                  HostRun host = each.host();
+                  if (!host.handlers().hasStarted(marker)
+                      && !context
+                          .undo()
+                          .repetitions(host.name())
+                          .completesSequence(marker, host.handlers()::hasPassed)) {
+                    each.handlers().remove(marker);
+                    if (!refusals.containsKey(host.name())
+                        && logs.getOrDefault(host.name(), Map.of()).values().stream()
+                            .noneMatch(
+                                log -> log.stillDue().contains(HandlerMarkers.name(marker)))) {
+                      needless.add(Map.entry(host, () -> Restorations.withdraw(host, marker, as)));
+                    }
+                  }
+                }));
   }
 
   /** Restores all that it can, after a warning about the rest. */
@@ -358,21 +341,19 @@ final class UndoPlan {
 
   void run(String task, List<PlayRun> plays, String remedy) {
     Map<Set<String>, List<HostName>> hosts = new LinkedHashMap<>();
-    work.forEach(
-        each ->
-            hosts
-                .computeIfAbsent(stays(each.host().name()), _ -> new ArrayList<>())
-                .add(each.host().name()));
+    work.forEach(each ->
+        hosts
+            .computeIfAbsent(stays(each.host().name()), _ -> new ArrayList<>())
+            .add(each.host().name()));
     hosts.remove(Set.<String>of());
-    hosts.forEach(
-        (all, names) ->
-            context
-                .events()
-                .warn(
-                    Diagnostic.warning(
-                        IMPOSSIBLE,
-                        Place.NONE,
-                        "On " + HostName.join(names) + ", " + list(all) + remedy)));
+    hosts.forEach((all, names) ->
+        context
+            .events()
+            .warn(
+                Diagnostic.warning(
+                    IMPOSSIBLE,
+                    Place.NONE,
+                    "On " + HostName.join(names) + ", " + list(all) + remedy)));
     new TreeMap<>(kept).forEach(this::nameKeptVersions);
     work.forEach(this::withholdHandlers);
     work.forEach(this::dropRestartsOfRemoved);
@@ -380,16 +361,15 @@ final class UndoPlan {
     waiting = new UndoBatches(restorations, task, plays).run(work, !isAfterFailure());
     work.forEach(each -> each.host().withhold(_ -> false));
     new TreeMap<>(notRepeated)
-        .forEach(
-            (host, all) ->
-                context
-                    .events()
-                    .warn(
-                        Diagnostic.warning(
-                            "Commands not repeated",
-                            Place.NONE,
-                            "On %s, the undo neither takes back nor repeats these commands. If the former release needs one, apply that release:\n    %s"
-                                .formatted(host, String.join("\n    ", all)))));
+        .forEach((host, all) ->
+            context
+                .events()
+                .warn(
+                    Diagnostic.warning(
+                        "Commands not repeated",
+                        Place.NONE,
+                        "On %s, the undo neither takes back nor repeats these commands. If the former release needs one, apply that release:\n    %s"
+                            .formatted(host, String.join("\n    ", all)))));
   }
 
   /** Returns the hosts whose batch has not begun, because an earlier one has failed. */
@@ -416,18 +396,17 @@ final class UndoPlan {
             .filter(name -> isAfterFailure() && !each.host().handlers().hasStarted(name))
             .collect(Collectors.toSet());
     each.host()
-        .withhold(
-            call -> {
-              Task task = call.instance().task();
-              if (once.containsKey(HandlerMarkers.name(task))) {
-                return true;
-              }
-              boolean isOneWay = context.undo().repetitions(host).isOneWay(call);
-              if (isOneWay && !unreached.contains(HandlerMarkers.name(task))) {
-                noteNotRepeated(host, "\"%s\" (%s)".formatted(task.name(), task.module()));
-              }
-              return isOneWay;
-            });
+        .withhold(call -> {
+          Task task = call.instance().task();
+          if (once.containsKey(HandlerMarkers.name(task))) {
+            return true;
+          }
+          boolean isOneWay = context.undo().repetitions(host).isOneWay(call);
+          if (isOneWay && !unreached.contains(HandlerMarkers.name(task))) {
+            noteNotRepeated(host, "\"%s\" (%s)".formatted(task.name(), task.module()));
+          }
+          return isOneWay;
+        });
   }
 
   /** A command cannot restart what the undo removes, and must not start what it stops. */
@@ -441,17 +420,15 @@ final class UndoPlan {
     }
     for (RestoreCall call : List.copyOf(each.calls())) {
       RepeatedCommand.of(call.item())
-          .filter(
-              restart ->
-                  Stream.concat(
-                          SimpleCommand.names(restart.command().words()),
-                          restart.command().folder().stream())
-                      .anyMatch(name -> gone.contains(name) || gone.contains(name + ".service")))
-          .ifPresent(
-              restart -> {
-                each.calls().remove(call);
-                noteNotRepeated(each.host().name(), restart.task());
-              });
+          .filter(restart ->
+              Stream.concat(
+                      SimpleCommand.names(restart.command().words()),
+                      restart.command().folder().stream())
+                  .anyMatch(name -> gone.contains(name) || gone.contains(name + ".service")))
+          .ifPresent(restart -> {
+            each.calls().remove(call);
+            noteNotRepeated(each.host().name(), restart.task());
+          });
     }
   }
 
@@ -476,11 +453,10 @@ final class UndoPlan {
 
   /** Leaves out what only makes sense after a change. */
   void dropRestarts() {
-    work.forEach(
-        each -> {
-          each.handlers().clear();
-          each.calls().removeIf(call -> call.repeated().isPresent());
-        });
+    work.forEach(each -> {
+      each.handlers().clear();
+      each.calls().removeIf(call -> call.repeated().isPresent());
+    });
   }
 
   /**
@@ -507,17 +483,15 @@ final class UndoPlan {
 
   /** Reports all obstacles, and changes nothing. */
   void refuseAll() {
-    stays.forEach(
-        (host, all) -> {
-          if (!all.isEmpty()) {
-            refuse(
-                host,
-                "the whole run",
-                Diagnostic.error(
-                    IMPOSSIBLE,
-                    list(all) + "\nNothing was changed. To undo the rest, add --partial."));
-          }
-        });
+    stays.forEach((host, all) -> {
+      if (!all.isEmpty()) {
+        refuse(
+            host,
+            "the whole run",
+            Diagnostic.error(
+                IMPOSSIBLE, list(all) + "\nNothing was changed. To undo the rest, add --partial."));
+      }
+    });
     reportRefusals();
   }
 
@@ -525,13 +499,12 @@ final class UndoPlan {
     restorations.runCalls(
         TASK,
         work.stream()
-            .map(
-                each ->
-                    new Restorations.Work(
-                        each.host(),
-                        each.play(),
-                        refusals.getOrDefault(each.host().name(), List.of()),
-                        Map.of()))
+            .map(each ->
+                new Restorations.Work(
+                    each.host(),
+                    each.play(),
+                    refusals.getOrDefault(each.host().name(), List.of()),
+                    Map.of()))
             .toList());
   }
 }

@@ -139,15 +139,14 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
 
   private static Optional<Diagnostic> otherInventory(Reversal.Undo undo, UndoPlan plan) {
     return (undo.run().kind().isEmpty() ? plan.inventoryByRecord() : undo.otherInventory())
-        .map(
-            name ->
-                Diagnostic.error(
-                    "Run of another inventory",
-                    "The run had the inventory %s. With the variables of another one, its handlers could restart the wrong services. Nothing was changed. Name that inventory with -i."
-                        .formatted(
-                            name.isEmpty()
-                                ? "that is used without -i"
-                                : Redaction.withoutControls(name))));
+        .map(name ->
+            Diagnostic.error(
+                "Run of another inventory",
+                "The run had the inventory %s. With the variables of another one, its handlers could restart the wrong services. Nothing was changed. Name that inventory with -i."
+                    .formatted(
+                        name.isEmpty()
+                            ? "that is used without -i"
+                            : Redaction.withoutControls(name))));
   }
 
   private Optional<Diagnostic> missingVariables(
@@ -163,12 +162,11 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
     }
     return Optional.of(missing)
         .filter(names -> !names.isEmpty())
-        .map(
-            names ->
-                Diagnostic.error(
-                    "Variable missing",
-                    "The handlers may use these variables of the run, whose values the hosts have not kept. Nothing was changed. Give them again with -e:\n    "
-                        + String.join(", ", names)));
+        .map(names ->
+            Diagnostic.error(
+                "Variable missing",
+                "The handlers may use these variables of the run, whose values the hosts have not kept. Nothing was changed. Give them again with -e:\n    "
+                    + String.join(", ", names)));
   }
 
   /** Returns the words in a handler, and in the variables that these name. */
@@ -195,10 +193,9 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
     while (!open.isEmpty()) {
       Stream.of(Canonical.text(open.pop()).split("\\W+"))
           .filter(words::add)
-          .forEach(
-              word ->
-                  variables.forEach(
-                      layer -> Optional.ofNullable(layer.get(word)).ifPresent(open::add)));
+          .forEach(word ->
+              variables.forEach(
+                  layer -> Optional.ofNullable(layer.get(word)).ifPresent(open::add)));
     }
     return words;
   }

@@ -209,12 +209,11 @@ public class ShellHost implements RemoteHost {
    * never learns that the connection has ended: a new packet filter may drop the last packet.
    */
   private void tidyUp() {
-    shells.forEach(
-        (user, shell) -> {
-          if (shell.isUsable() && shell.takeUntidy()) {
-            runUnreported(shell, ShellLoop.TIDY);
-          }
-        });
+    shells.forEach((user, shell) -> {
+      if (shell.isUsable() && shell.takeUntidy()) {
+        runUnreported(shell, ShellLoop.TIDY);
+      }
+    });
     if (abandoned.isEmpty() || shells.values().stream().noneMatch(Shell::isUsable)) {
       return;
     }

@@ -70,9 +70,8 @@ final class ShellStarter {
     }
     Optional<Script> script =
         first
-            .filter(
-                request ->
-                    request.steps().isEmpty() && request.questions().size() <= MAX_EARLY_QUESTIONS)
+            .filter(request ->
+                request.steps().isEmpty() && request.questions().size() <= MAX_EARLY_QUESTIONS)
             .map(request -> Script.of(request, nonce(), limits))
             .filter(ScriptSender::isSmall);
     RemoteProcess process = link.start(words, script.map(ScriptSender::bytes).orElse(new byte[0]));

@@ -43,12 +43,11 @@ final class GitFilters {
           .ifPresent(top -> doubtful.computeIfAbsent(top, _ -> new ArrayList<>()).add(file));
     }
     Set<Path> found = new HashSet<>();
-    doubtful.forEach(
-        (top, all) -> {
-          for (int i = 0; i < all.size(); i += MAX_ARGUMENTS) {
-            found.addAll(ask(top, all.subList(i, Math.min(all.size(), i + MAX_ARGUMENTS))));
-          }
-        });
+    doubtful.forEach((top, all) -> {
+      for (int i = 0; i < all.size(); i += MAX_ARGUMENTS) {
+        found.addAll(ask(top, all.subList(i, Math.min(all.size(), i + MAX_ARGUMENTS))));
+      }
+    });
     return found;
   }
 
@@ -68,10 +67,9 @@ final class GitFilters {
     if (!directories.containsKey(directory)) {
       Optional<Path> found =
           Optional.of(directory)
-              .filter(
-                  each ->
-                      namesFilter(each.resolve(".gitattributes"))
-                          || namesFilter(each.resolve(".git/info/attributes")));
+              .filter(each ->
+                  namesFilter(each.resolve(".gitattributes"))
+                      || namesFilter(each.resolve(".git/info/attributes")));
       directories.put(
           directory,
           found.isPresent() || Files.exists(directory.resolve(".git"))
@@ -87,10 +85,9 @@ final class GitFilters {
           && Files.readAllLines(attributes, StandardCharsets.ISO_8859_1).stream()
               .filter(line -> !line.stripLeading().startsWith("#"))
               .flatMap(line -> Stream.of(line.split("\\s+", -1)))
-              .anyMatch(
-                  word ->
-                      word.startsWith("filter=")
-                          && !PLAIN.contains(word.substring("filter=".length())));
+              .anyMatch(word ->
+                  word.startsWith("filter=")
+                      && !PLAIN.contains(word.substring("filter=".length())));
     } catch (IOException _) {
       return true;
     }

@@ -101,11 +101,10 @@ public record IpNetwork(BigInteger address, int prefix, int bits) {
         .matcher(full)
         .results()
         .max(Comparator.comparingInt(run -> run.end() - run.start()))
-        .map(
-            run ->
-                full.substring(0, Math.max(run.start() - 1, 0))
-                    + "::"
-                    + full.substring(Math.min(run.end() + 1, full.length())))
+        .map(run ->
+            full.substring(0, Math.max(run.start() - 1, 0))
+                + "::"
+                + full.substring(Math.min(run.end() + 1, full.length())))
         .orElse(full);
   }
 

@@ -302,12 +302,11 @@ public final class Redaction {
         secrets.off || isEmpty() ? List.<Pattern>of() : List.of(SPACED_WORD, WORD)) {
       masked =
           unit.matcher(masked)
-              .replaceAll(
-                  found ->
-                      Matcher.quoteReplacement(
-                          words.contains(found.group()) || guessed.contains(found.group())
-                              ? Secret.MASK
-                              : found.group()));
+              .replaceAll(found ->
+                  Matcher.quoteReplacement(
+                      words.contains(found.group()) || guessed.contains(found.group())
+                          ? Secret.MASK
+                          : found.group()));
     }
     return masked;
   }

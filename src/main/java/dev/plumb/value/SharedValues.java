@@ -38,11 +38,10 @@ public final class SharedValues {
           shared.weight;
       case Value.Entries entries ->
           entries.map().entrySet().stream()
-                  .anyMatch(
-                      each ->
-                          Redaction.isSecret(
-                              each.getKey().substring(each.getKey().lastIndexOf('.') + 1),
-                              each.getValue()))
+                  .anyMatch(each ->
+                      Redaction.isSecret(
+                          each.getKey().substring(each.getKey().lastIndexOf('.') + 1),
+                          each.getValue()))
               ? NOT_PLAIN
               : weight(entries.map().values());
       case Value.Unknown _ -> NOT_PLAIN;

@@ -41,12 +41,11 @@ public interface Decryption {
 
   /** Registers the texts and numbers within a decrypted value. */
   default void registerSecrets(Value value) {
-    value.forEachScalar(
-        part -> {
-          if (part instanceof Value.Text || part instanceof Value.Num) {
-            registerSecret(Secret.of(part.toString()));
-          }
-        });
+    value.forEachScalar(part -> {
+      if (part instanceof Value.Text || part instanceof Value.Num) {
+        registerSecret(Secret.of(part.toString()));
+      }
+    });
   }
 
   /** Rejects encrypted values: there is no password. */

@@ -106,9 +106,8 @@ final class ScalarResolver {
     return failures.all().stream()
         .filter(Diagnostic::isError)
         .findFirst()
-        .map(
-            failure ->
-                (failure.summary() + ". " + failure.detail()).replaceAll("[\\\\']", "\\\\$0"))
+        .map(failure ->
+            (failure.summary() + ". " + failure.detail()).replaceAll("[\\\\']", "\\\\$0"))
         .<Value>map(why -> Value.written("{{ undef() | mandatory('" + why + "') }}", place))
         .orElse(plain);
   }

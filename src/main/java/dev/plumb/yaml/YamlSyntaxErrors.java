@@ -23,10 +23,9 @@ final class YamlSyntaxErrors {
       // The parser often fails in the line after the cause.
       int line = line(marked.getProblemMark());
       return TypingMistakes.pastedSpace(source, line - 1, line)
-          .or(
-              () ->
-                  TypingMistakes.pastedSpace(
-                      source, line(marked.getContextMark()), line(marked.getContextMark())))
+          .or(() ->
+              TypingMistakes.pastedSpace(
+                  source, line(marked.getContextMark()), line(marked.getContextMark())))
           .orElseGet(() -> explainMarked(marked, source));
     }
     if (e instanceof ReaderException reader) {

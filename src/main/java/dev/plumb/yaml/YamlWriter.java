@@ -74,24 +74,23 @@ public final class YamlWriter {
     }
     StringBuilder quoted = new StringBuilder("\"");
     text.codePoints()
-        .forEach(
-            c -> {
-              switch (c) {
-                case '"', '\\' -> quoted.append('\\').append((char) c);
-                case '\n' -> quoted.append("\\n");
-                case '\t' -> quoted.append("\\t");
-                case '\r' -> quoted.append("\\r");
-                default -> {
-                  if (c < ' ' || (c >= 0x7f && c < 0xa0)) {
-                    quoted.append("\\x%02x".formatted(c));
-                  } else if (c == 0x2028 || c == 0x2029 || !StreamReader.isPrintable(c)) {
-                    quoted.append("\\u%04x".formatted(c));
-                  } else {
-                    quoted.appendCodePoint(c);
-                  }
-                }
+        .forEach(c -> {
+          switch (c) {
+            case '"', '\\' -> quoted.append('\\').append((char) c);
+            case '\n' -> quoted.append("\\n");
+            case '\t' -> quoted.append("\\t");
+            case '\r' -> quoted.append("\\r");
+            default -> {
+              if (c < ' ' || (c >= 0x7f && c < 0xa0)) {
+                quoted.append("\\x%02x".formatted(c));
+              } else if (c == 0x2028 || c == 0x2029 || !StreamReader.isPrintable(c)) {
+                quoted.append("\\u%04x".formatted(c));
+              } else {
+                quoted.appendCodePoint(c);
               }
-            });
+            }
+          }
+        });
     return quoted.append('"').toString();
   }
 }

@@ -65,10 +65,9 @@ class InlineBootstrapsTest {
       Stream<Object> equal = EACH.stream().flatMap(a -> EACH.stream().map(a::equals));
       Stream<Object> hashes =
           EACH.stream()
-              .map(
-                  a ->
-                      a.hashCode()
-                          == new Every(a.z, a.b, a.s, a.c, a.i, a.l, a.f, a.d, a.text).hashCode());
+              .map(a ->
+                  a.hashCode()
+                      == new Every(a.z, a.b, a.s, a.c, a.i, a.l, a.f, a.d, a.text).hashCode());
       Stream<Object> none =
           Stream.of(new None().equals(new None()), new None().equals((Object) "x"));
       Stream<Object> chosen = Stream.of(new Dot(), new Line(0), new Line(7)).map(Answers::name);

@@ -65,21 +65,20 @@ class StatedEffectsTest {
     List<PlumbModule<?, ?>> modules = Modules.all();
     return Files.readAllLines(Path.of("src/test/resources/effects.txt")).stream()
         .filter(line -> !line.startsWith("#"))
-        .map(
-            line ->
-                DynamicTest.dynamicTest(
-                    line,
-                    () -> {
-                      String[] cells = line.split(" \\| ?", -1);
-                      PlumbModule<?, ?> module =
-                          modules.stream()
-                              .filter(each -> each.name().equals(cells[0]))
-                              .findFirst()
-                              .orElseThrow();
-                      assertThat(String.join("; ", possible(module, cells[1])))
-                          .as(line)
-                          .isEqualTo(cells[2]);
-                    }));
+        .map(line ->
+            DynamicTest.dynamicTest(
+                line,
+                () -> {
+                  String[] cells = line.split(" \\| ?", -1);
+                  PlumbModule<?, ?> module =
+                      modules.stream()
+                          .filter(each -> each.name().equals(cells[0]))
+                          .findFirst()
+                          .orElseThrow();
+                  assertThat(String.join("; ", possible(module, cells[1])))
+                      .as(line)
+                      .isEqualTo(cells[2]);
+                }));
   }
 
   private static <S extends Record, T> List<String> possible(

@@ -144,41 +144,40 @@ class AbsentClusterHostsTest {
    */
   static Stream<Arguments> waysToChooseMembers() {
     return """
-        set_fact: {member: false}; set_fact: {member: true}; member
-        set_fact: {member: false}; set_fact: {"{{ 'mem' ~ 'ber' }}": true}; member; warns
-        set_fact: {member: false}; block: [set_fact: {member: true}, {set_fact: {m: 1}, when: member}]; m is defined
-        {command: 'true', notify: join}; meta: flush_handlers; member is defined
-        debug: {}; block: [{command: 'true', notify: join}, meta: flush_handlers]; member is defined
-        debug: {}; {debug: {}, register: r, when: false}; r is defined
-        debug: {}; group_by: {key: m}; 'm' in group_names; warns
-        debug: {}; group_by: {key: m}; inventory_hostname in groups.m; warns
-        debug: {}; set_fact: {member: true}; hostvars[inventory_hostname].member is defined
-        set_fact: {member: false}; set_fact: {member: true}; hostvars[inventory_hostname].member; warns
-        debug: {}; {block: [fail: {}], rescue: [set_fact: {member: true}]}; member is defined
-        debug: {}; group_by: {key: m}; inventory_hostname in groups.all[1:]
-        {debug: {}, register: r}; {debug: {}, register: r}; hostvars[inventory_hostname].inventory_hostname == 'b'
-        set_fact: {boss: b}; block: [set_fact: {x: 1}, {include_tasks: '{{ setter }}', when: x == 1}]; inventory_hostname == boss
-        debug: {}; block: [set_fact: {x: 1}, {include_tasks: '{{ setter }}', when: x == 1}]; member is defined
-        debug: {}; set_fact: {member: "{{ inventory_hostname == 'b' }}"}; member | default(false) | bool
-        debug: {}; set_fact: {boss: b}; inventory_hostname == boss
-        debug: {}; block: [set_fact: {member: false}, {debug: {}, register: r}, {set_fact: {member: true}, when: r is success}]; member | default(false)
-        debug: {}; {block: [set_fact: {member: true}], rescue: [set_fact: {member: false}]}; member | default(false)
-        debug: {}; {block: [set_fact: {member: true}, fail: {}, set_fact: {member: false}], rescue: [debug: {}]}; member | default(false)
-        debug: {}; include_vars: vars.yml; member is defined
-        debug: {}; include_tasks: '{{ setter }}'; member is defined
-        debug: {}; getent: {database: passwd, key: root}; getent_passwd is defined
-        debug: {}; {include_tasks: '{{ setter }}', when: inventory_hostname == 'b'}; member is defined
-        debug: {}; {set_fact: {first: b}, run_once: true}; inventory_hostname == first
-        set_fact: {member: "{{ inventory_hostname == 'b' }}"}; meta: flush_handlers; member | bool
-        {block: [{fail: {}, when: inventory_hostname == 'b'}], rescue: [set_fact: {member: true}]}; debug: {}; member is defined
-        {block: [{fail: {}, when: inventory_hostname == 'a'}, set_fact: {member: true}], rescue: [debug: {}]}; debug: {}; member is defined
-        """
+    set_fact: {member: false}; set_fact: {member: true}; member
+    set_fact: {member: false}; set_fact: {"{{ 'mem' ~ 'ber' }}": true}; member; warns
+    set_fact: {member: false}; block: [set_fact: {member: true}, {set_fact: {m: 1}, when: member}]; m is defined
+    {command: 'true', notify: join}; meta: flush_handlers; member is defined
+    debug: {}; block: [{command: 'true', notify: join}, meta: flush_handlers]; member is defined
+    debug: {}; {debug: {}, register: r, when: false}; r is defined
+    debug: {}; group_by: {key: m}; 'm' in group_names; warns
+    debug: {}; group_by: {key: m}; inventory_hostname in groups.m; warns
+    debug: {}; set_fact: {member: true}; hostvars[inventory_hostname].member is defined
+    set_fact: {member: false}; set_fact: {member: true}; hostvars[inventory_hostname].member; warns
+    debug: {}; {block: [fail: {}], rescue: [set_fact: {member: true}]}; member is defined
+    debug: {}; group_by: {key: m}; inventory_hostname in groups.all[1:]
+    {debug: {}, register: r}; {debug: {}, register: r}; hostvars[inventory_hostname].inventory_hostname == 'b'
+    set_fact: {boss: b}; block: [set_fact: {x: 1}, {include_tasks: '{{ setter }}', when: x == 1}]; inventory_hostname == boss
+    debug: {}; block: [set_fact: {x: 1}, {include_tasks: '{{ setter }}', when: x == 1}]; member is defined
+    debug: {}; set_fact: {member: "{{ inventory_hostname == 'b' }}"}; member | default(false) | bool
+    debug: {}; set_fact: {boss: b}; inventory_hostname == boss
+    debug: {}; block: [set_fact: {member: false}, {debug: {}, register: r}, {set_fact: {member: true}, when: r is success}]; member | default(false)
+    debug: {}; {block: [set_fact: {member: true}], rescue: [set_fact: {member: false}]}; member | default(false)
+    debug: {}; {block: [set_fact: {member: true}, fail: {}, set_fact: {member: false}], rescue: [debug: {}]}; member | default(false)
+    debug: {}; include_vars: vars.yml; member is defined
+    debug: {}; include_tasks: '{{ setter }}'; member is defined
+    debug: {}; getent: {database: passwd, key: root}; getent_passwd is defined
+    debug: {}; {include_tasks: '{{ setter }}', when: inventory_hostname == 'b'}; member is defined
+    debug: {}; {set_fact: {first: b}, run_once: true}; inventory_hostname == first
+    set_fact: {member: "{{ inventory_hostname == 'b' }}"}; meta: flush_handlers; member | bool
+    {block: [{fail: {}, when: inventory_hostname == 'b'}], rescue: [set_fact: {member: true}]}; debug: {}; member is defined
+    {block: [{fail: {}, when: inventory_hostname == 'a'}, set_fact: {member: true}], rescue: [debug: {}]}; debug: {}; member is defined
+    """
         .lines()
         .map(row -> row.split("; "))
-        .flatMap(
-            row ->
-                Stream.of(SECRET, "include_tasks: secret.yml", "include_tasks: '{{ file }}'")
-                    .map(task -> Arguments.of(row[0], row[1], row[2], row.length > 3, task)));
+        .flatMap(row ->
+            Stream.of(SECRET, "include_tasks: secret.yml", "include_tasks: '{{ file }}'")
+                .map(task -> Arguments.of(row[0], row[1], row[2], row.length > 3, task)));
   }
 
   @ParameterizedTest

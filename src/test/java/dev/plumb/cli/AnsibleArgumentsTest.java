@@ -41,10 +41,10 @@ class AnsibleArgumentsTest {
   void addsCacheableVariablesToTheGatheredFacts() {
     play(
         """
-    tasks:
-      - set_fact: {colour: red, cacheable: true}
-      - assert: {that: ansible_facts.colour == 'red' and ansible_facts.system == 'Linux'}
-    """);
+        tasks:
+          - set_fact: {colour: red, cacheable: true}
+          - assert: {that: ansible_facts.colour == 'red' and ansible_facts.system == 'Linux'}
+        """);
   }
 
   @Test
@@ -55,12 +55,12 @@ class AnsibleArgumentsTest {
 
     play(
         """
-    gather_subset: ['!local']
-    fact_path: '{{ playbook_dir }}/facts'
-    tasks:
-      - setup: {gather_subset: '!all,!min', fact_path: '{{ playbook_dir }}/facts'}
-      - assert: {that: ansible_system == 'Linux' and ansible_local is undefined}
-    """);
+        gather_subset: ['!local']
+        fact_path: '{{ playbook_dir }}/facts'
+        tasks:
+          - setup: {gather_subset: '!all,!min', fact_path: '{{ playbook_dir }}/facts'}
+          - assert: {that: ansible_system == 'Linux' and ansible_local is undefined}
+        """);
 
     assertThat(project.file("ran")).doesNotExist();
   }
@@ -99,16 +99,16 @@ class AnsibleArgumentsTest {
     try {
       play(
           """
-    tasks:
-      - get_url:
-          url: http://127.0.0.1:%d/{{ item }}
-          dest: '{{ playbook_dir }}/{{ item }}'
-          use_proxy: false
-          url_username: reader
-          url_password: sesame
-          force_basic_auth: "{{ item == 'insists' }}"
-        loop: [open, asks, insists]
-    """
+          tasks:
+            - get_url:
+                url: http://127.0.0.1:%d/{{ item }}
+                dest: '{{ playbook_dir }}/{{ item }}'
+                use_proxy: false
+                url_username: reader
+                url_password: sesame
+                force_basic_auth: "{{ item == 'insists' }}"
+              loop: [open, asks, insists]
+          """
               .formatted(server.getAddress().getPort()));
     } finally {
       server.stop(0);

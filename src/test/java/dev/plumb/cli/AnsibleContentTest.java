@@ -481,10 +481,10 @@ class AnsibleContentTest {
         play(
             PLAY
                 + """
-          gather_subset: [min]
-          vars_files: [["vars/{{ inventory_hostname }}.yml", none.yml], last.yml]
-          tasks: [assert: {that: [a == 'own', b == 'last']}]
-        """,
+                  gather_subset: [min]
+                  vars_files: [["vars/{{ inventory_hostname }}.yml", none.yml], last.yml]
+                  tasks: [assert: {that: [a == 'own', b == 'last']}]
+                """,
             "--ansible",
             "-i",
             "localhost,");
@@ -500,12 +500,12 @@ class AnsibleContentTest {
         play(
             PLAY
                 + """
-          vars_files: [secrets.yml]
-          tasks:
-            - {debug: {msg: "{{ token | default('') }}"}, register: used, ignore_errors: true}
-            - assert: {that: used.msg is search('Vault password missing')}
-        - {hosts: "all:!localhost", vars_files: [missing.yml]}
-        """,
+                  vars_files: [secrets.yml]
+                  tasks:
+                    - {debug: {msg: "{{ token | default('') }}"}, register: used, ignore_errors: true}
+                    - assert: {that: used.msg is search('Vault password missing')}
+                - {hosts: "all:!localhost", vars_files: [missing.yml]}
+                """,
             "--ansible",
             "-i",
             "localhost,");
@@ -547,16 +547,16 @@ class AnsibleContentTest {
         play(
             PLAY
                 + """
-          roles: [first, acme.second, acme.web.third]
-          tasks:
-            - {fail: , tags: manual}
-            - assert:
-                that:
-                  - "site == {'a': 1, 'b': 2, 'c': 3, 'deep': {'x': 1, 'z': 2}}"
-                  - lookup('community.general.collection_version', 'acme.web') == '1.2.0'
-                  - lookup('community.general.collection_version', 'acme.db') is none
-                  - second + third == 5 and name_again == 'web1' and ansible_managed == 'Ours'
-        """,
+                  roles: [first, acme.second, acme.web.third]
+                  tasks:
+                    - {fail: , tags: manual}
+                    - assert:
+                        that:
+                          - "site == {'a': 1, 'b': 2, 'c': 3, 'deep': {'x': 1, 'z': 2}}"
+                          - lookup('community.general.collection_version', 'acme.web') == '1.2.0'
+                          - lookup('community.general.collection_version', 'acme.db') is none
+                          - second + third == 5 and name_again == 'web1' and ansible_managed == 'Ours'
+                """,
             "--ansible");
 
     assertThat(status).as(project::output).isZero();
@@ -623,10 +623,10 @@ class AnsibleContentTest {
         play(
             PLAY
                 + """
-          vars: {host: "a${own}"}
-          roles: [own, acme.web]
-          tasks: [assert: {that: "url?starts_with('A2') && own == 2"}]
-        """,
+                  vars: {host: "a${own}"}
+                  roles: [own, acme.web]
+                  tasks: [assert: {that: "url?starts_with('A2') && own == 2"}]
+                """,
             "-i",
             "localhost,");
 
@@ -756,15 +756,10 @@ class AnsibleContentTest {
             "{key: x, password: y}", "at most one of key, password",
             "{user: root}", "must have port if user is root",
             "{colour: red}", "must not have \"colour\"")
-        .forEach(
-            (login, error) -> {
-              play(
-                  play.formatted("{label: a, login: " + login + "}"),
-                  "--ansible",
-                  "-i",
-                  "localhost,");
-              assertThat(project.output()).contains(error);
-            });
+        .forEach((login, error) -> {
+          play(play.formatted("{label: a, login: " + login + "}"), "--ansible", "-i", "localhost,");
+          assertThat(project.output()).contains(error);
+        });
     assertThat(play(PLAY + "  validate_argspec: other\n", "--ansible", "-i", "localhost,"))
         .isEqualTo(5);
     assertThat(project.output()).contains("Argument specification not found", "site.meta.yml");

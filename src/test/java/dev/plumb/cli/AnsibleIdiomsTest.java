@@ -208,9 +208,9 @@ class AnsibleIdiomsTest {
     assertThat(
             apply(
                 """
-        - {include_role: {name: r}, when: 'x?? || y??'}
-        - {include_tasks: outer.yml, loop: [1, 2], loop_control: {loop_var: o}}
-        """))
+                - {include_role: {name: r}, when: 'x?? || y??'}
+                - {include_tasks: outer.yml, loop: [1, 2], loop_control: {loop_var: o}}
+                """))
         .containsOnlyOnce("got ")
         .contains("got 2");
   }
@@ -240,9 +240,9 @@ class AnsibleIdiomsTest {
     assertThat(
             apply(
                 """
-        - {set_fact: {z: '${item}'}, delegate_to: '${item}', delegate_facts: true, run_once: true, loop: [a, b]}
-        - assert: {that: "(z!'c') == inventory_hostname"}
-        """))
+                - {set_fact: {z: '${item}'}, delegate_to: '${item}', delegate_facts: true, run_once: true, loop: [a, b]}
+                - assert: {that: "(z!'c') == inventory_hostname"}
+                """))
         .endsWith("status 0");
   }
 

@@ -74,13 +74,13 @@ class AnsiblePlaybookTest {
             run(
                 2,
                 """
-    - {debug: {}, changed_when: true}
-    - {debug: {}, when: false}
-    - meta: flush_handlers
-    - {fail: {}, ignore_errors: true}
-    - {block: [fail: {}], rescue: [debug: {}]}
-    - fail:
-    """))
+                - {debug: {}, changed_when: true}
+                - {debug: {}, when: false}
+                - meta: flush_handlers
+                - {fail: {}, ignore_errors: true}
+                - {block: [fail: {}], rescue: [debug: {}]}
+                - fail:
+                """))
         .containsOnlyOnce("changed=")
         .contains(
             "PLAY RECAP ***",

@@ -142,9 +142,9 @@ class AnsiblePluginsTest {
         "apply",
         task
             + """
-        - {word: {path: %s, word: blind}, register: blind}
-        - assert: {that: [blind is changed, last_word == 'BLIND', ansible_facts.last_word == 'BLIND', "'invocation' not in blind"]}
-        """
+            - {word: {path: %s, word: blind}, register: blind}
+            - assert: {that: [blind is changed, last_word == 'BLIND', ansible_facts.last_word == 'BLIND', "'invocation' not in blind"]}
+            """
                 .formatted(project.path("b")));
     assertThat(project.file("a")).hasContent("HI");
     assertThat(project.file("b")).hasContent("BLIND");
@@ -253,11 +253,11 @@ class AnsiblePluginsTest {
     project.write(
         "roles/a/lookup_plugins/source.py",
         """
-    from ansible.plugins.lookup import LookupBase
-    class LookupModule(LookupBase):
-        def run(self, terms, variables):
-            return [self._loader.path_dwim_relative(variables["role_path"], "templates", terms[0])]
-    """);
+        from ansible.plugins.lookup import LookupBase
+        class LookupModule(LookupBase):
+            def run(self, terms, variables):
+                return [self._loader.path_dwim_relative(variables["role_path"], "templates", terms[0])]
+        """);
     project.write(
         "roles/a/tasks/main.yml",
         "- assert: {that: \"lookup('source', 't') == role_path + '/templates/t'\"}");
@@ -272,16 +272,16 @@ class AnsiblePluginsTest {
     project.write(
         "action_plugins/stamp.py",
         """
-    from ansible import template
-    from ansible.plugins.action import ActionBase
-    class ActionModule(ActionBase):
-        def run(self, tmp=None, task_vars=None):
-            text = getattr(template, "trust_as_template", str)("{{ ports[80] }} {{ raw }} {{ hostvars.localhost.inventory_hostname }}")
-            task = self._task.copy()
-            task.args["content"] = self._templar.template(text)
-            parts = task, self._connection, self._play_context, self._loader, self._templar, self._shared_loader_obj
-            return self._shared_loader_obj.action_loader.get("copy", *parts).run(task_vars=task_vars)
-    """);
+        from ansible import template
+        from ansible.plugins.action import ActionBase
+        class ActionModule(ActionBase):
+            def run(self, tmp=None, task_vars=None):
+                text = getattr(template, "trust_as_template", str)("{{ ports[80] }} {{ raw }} {{ hostvars.localhost.inventory_hostname }}")
+                task = self._task.copy()
+                task.args["content"] = self._templar.template(text)
+                parts = task, self._connection, self._play_context, self._loader, self._templar, self._shared_loader_obj
+                return self._shared_loader_obj.action_loader.get("copy", *parts).run(task_vars=task_vars)
+        """);
     String task =
         "- {stamp: {dest: '{{ playbook_dir }}/out'}, vars: {ports: {80: http}, raw: !unsafe '{{ 1 }}', ansible_python_interpreter: /usr/bin/python3}}";
 
@@ -300,12 +300,12 @@ class AnsiblePluginsTest {
     project.write(
         "action_plugins/blunt.py",
         """
-    from ansible.plugins.action import ActionBase
-    class ActionModule(ActionBase):
-        _supports_check_mode = True
-        def run(self, tmp=None, task_vars=None):
-            return self._low_level_execute_command("touch ran; exit 3")
-    """);
+        from ansible.plugins.action import ActionBase
+        class ActionModule(ActionBase):
+            _supports_check_mode = True
+            def run(self, tmp=None, task_vars=None):
+                return self._low_level_execute_command("touch ran; exit 3")
+        """);
 
     assertThat(project.run("check", "- blunt:", OPTIONS)).as(project::output).isEqualTo(2);
     assertThat(project.file("ran")).doesNotExist();
@@ -320,29 +320,29 @@ class AnsiblePluginsTest {
     project.write(
         "filter_plugins/flags.py",
         """
-    import jinja2
-    @jinja2.pass_context
-    def flag(context, name):
-        return context.environment.call_filter("bool", context.get("hostvars")[context["inventory_hostname"]].get(name, "no"))
-    class FilterModule:
-        def filters(self):
-            return {"flag": flag}
-    """);
+        import jinja2
+        @jinja2.pass_context
+        def flag(context, name):
+            return context.environment.call_filter("bool", context.get("hostvars")[context["inventory_hostname"]].get(name, "no"))
+        class FilterModule:
+            def filters(self):
+                return {"flag": flag}
+        """);
     project.write(
         "lookup_plugins/data.py",
         """
-    from ansible.plugins.lookup import LookupBase
-    class LookupModule(LookupBase):
-        def run(self, terms, variables):
-            return [self._loader.load_from_file(terms[0])]
-    """);
+        from ansible.plugins.lookup import LookupBase
+        class LookupModule(LookupBase):
+            def run(self, terms, variables):
+                return [self._loader.load_from_file(terms[0])]
+        """);
 
     succeeds(
         "check",
         """
-    - set_fact: {wanted: 'yes'}
-    - assert: {that: ["'wanted' | flag", "not 'other' | flag", "lookup('data', 'data.yml').a == 1"]}
-    """);
+        - set_fact: {wanted: 'yes'}
+        - assert: {that: ["'wanted' | flag", "not 'other' | flag", "lookup('data', 'data.yml').a == 1"]}
+        """);
   }
 
   @Test
@@ -350,14 +350,14 @@ class AnsiblePluginsTest {
     requireAnsible();
     String plugin =
         """
-      from ansible.plugins.vars import BaseVarsPlugin
-      from ansible.utils.unsafe_proxy import wrap_var
-      from ansible import template
-      trust = getattr(template, "trust_as_template", str)
-      class VarsModule(BaseVarsPlugin):
-          def get_vars(self, loader, path, entities):
-              return %s if entities[0].name == "all" else {"last": type(entities[0]).__name__}
-      """;
+        from ansible.plugins.vars import BaseVarsPlugin
+        from ansible.utils.unsafe_proxy import wrap_var
+        from ansible import template
+        trust = getattr(template, "trust_as_template", str)
+        class VarsModule(BaseVarsPlugin):
+            def get_vars(self, loader, path, entities):
+                return %s if entities[0].name == "all" else {"last": type(entities[0]).__name__}
+        """;
     project.write(
         "vars_plugins/weak.py",
         plugin.formatted(
@@ -393,18 +393,18 @@ class AnsiblePluginsTest {
     project.write(
         collection + "plugins/modules/show.py",
         """
-      from ansible.module_utils.basic import AnsibleModule
-      from ..module_utils.old import shout
-      module = AnsibleModule({"a": {"default": 1, "type": "raw"}, "b": {"default": "b"}})
-      module.exit_json(seen=[module.params["a"], shout(module.params["b"]), module.ansible_version])
-      """);
+        from ansible.module_utils.basic import AnsibleModule
+        from ..module_utils.old import shout
+        module = AnsibleModule({"a": {"default": 1, "type": "raw"}, "b": {"default": "b"}})
+        module.exit_json(seen=[module.params["a"], shout(module.params["b"]), module.ansible_version])
+        """);
 
     succeeds(
         "apply",
         """
-      - {acme.tools.show: {a: null, b: "{{ omit }}"}, register: shown}
-      - assert: {that: ["shown.seen == [none, 'B', ansible_version.full]", "'ab' | acme.tools.former == 2"]}
-      """);
+        - {acme.tools.show: {a: null, b: "{{ omit }}"}, register: shown}
+        - assert: {that: ["shown.seen == [none, 'B', ansible_version.full]", "'ab' | acme.tools.former == 2"]}
+        """);
   }
 
   @Test
@@ -421,12 +421,12 @@ class AnsiblePluginsTest {
     project.write(
         "vars_plugins/a.py",
         """
-  from ansible.plugins.vars import BaseVarsPlugin
-  class VarsModule(BaseVarsPlugin):
-      def get_vars(self, loader, path, entities):
-          own = entities[0]
-          return loader.load_from_file("stage.yml")[own.vars["stage"]] if getattr(own, "depth", 0) == 2 else {}
-  """);
+        from ansible.plugins.vars import BaseVarsPlugin
+        class VarsModule(BaseVarsPlugin):
+            def get_vars(self, loader, path, entities):
+                own = entities[0]
+                return loader.load_from_file("stage.yml")[own.vars["stage"]] if getattr(own, "depth", 0) == 2 else {}
+        """);
     String hosts =
         project.write("hosts", "[web]\na\n[zone:children]\nweb\n[web:vars]\nstage=prod\n");
     String site =
@@ -456,18 +456,18 @@ class AnsiblePluginsTest {
     project.write(
         "action_plugins/peek.py",
         """
-  from ansible.plugins.action import ActionBase
-  class ActionModule(ActionBase):
-      def run(self, task_vars):
-          return {"seen": [task_vars["svc"]["api"]["port"], self._task.name, self._task.delegate_to]}
-  """);
+        from ansible.plugins.action import ActionBase
+        class ActionModule(ActionBase):
+            def run(self, task_vars):
+                return {"seen": [task_vars["svc"]["api"]["port"], self._task.name, self._task.delegate_to]}
+        """);
 
     succeeds(
         "apply",
         """
-  - {name: ask, peek: {}, delegate_to: localhost, register: r, vars: {svc: {api: {port: 1}, other: "{{ not_set }}"}}}
-  - assert: {that: "r.seen == [1, 'ask', 'localhost']"}
-  """);
+        - {name: ask, peek: {}, delegate_to: localhost, register: r, vars: {svc: {api: {port: 1}, other: "{{ not_set }}"}}}
+        - assert: {that: "r.seen == [1, 'ask', 'localhost']"}
+        """);
   }
 
   @Test
@@ -478,11 +478,11 @@ class AnsiblePluginsTest {
         "#!/bin/sh\n# WANT_JSON\necho '{\"by\": \"original\"}'\n");
     String tasks =
         """
-      - openssh_keypair: {path: "{{ playbook_dir }}/key", state: absent, newer: "{{ item or omit }}"}
-        loop: [0, 1]
-        register: keys
-      - assert: {that: ["keys.results[0].by is undefined", "keys.results[1].by == 'original'"]}
-      """;
+        - openssh_keypair: {path: "{{ playbook_dir }}/key", state: absent, newer: "{{ item or omit }}"}
+          loop: [0, 1]
+          register: keys
+        - assert: {that: ["keys.results[0].by is undefined", "keys.results[1].by == 'original'"]}
+        """;
 
     succeeds("apply", tasks);
     assertThat(project.run("ansible-playbook", tasks, "--syntax-check")).isZero();
@@ -502,21 +502,21 @@ class AnsiblePluginsTest {
     project.write(
         "action_plugins/origin.py",
         """
-      import os
-      from ansible.plugins.action import ActionBase
-      class ActionModule(ActionBase):
-          def run(self, tmp=None, task_vars=None):
-              os.environ["CALLS"] = os.environ.get("CALLS", "") + "x"
-              return {"parent": os.getppid(), "calls": os.environ["CALLS"]}
-      """);
+        import os
+        from ansible.plugins.action import ActionBase
+        class ActionModule(ActionBase):
+            def run(self, tmp=None, task_vars=None):
+                os.environ["CALLS"] = os.environ.get("CALLS", "") + "x"
+                return {"parent": os.getppid(), "calls": os.environ["CALLS"]}
+        """);
 
     succeeds(
         "apply",
         """
-      - {origin: {}, register: a}
-      - {origin: {}, register: b}
-      - assert: {that: [a.parent == b.parent, a.parent != %d, b.calls == 'x']}
-      """
+        - {origin: {}, register: a}
+        - {origin: {}, register: b}
+        - assert: {that: [a.parent == b.parent, a.parent != %d, b.calls == 'x']}
+        """
             .formatted(ProcessHandle.current().pid()));
   }
 

@@ -49,11 +49,10 @@ class BenchmarkRequestTest {
     public List<Reply> send(List<Request> requests) {
       sent.add(requests);
       return requests.stream()
-          .map(
-              request ->
-                  new Reply(
-                      List.of(),
-                      Collections.nCopies(request.questions().size(), Exec.Exited.of(1, "", ""))))
+          .map(request ->
+              new Reply(
+                  List.of(),
+                  Collections.nCopies(request.questions().size(), Exec.Exited.of(1, "", ""))))
           .toList();
     }
 

@@ -87,11 +87,8 @@ class ClusterSettingsTest {
     Random random = new Random(1);
     List<String> slips =
         names.stream()
-            .map(
-                name ->
-                    new StringBuilder(name)
-                        .deleteCharAt(random.nextInt(name.length() - 1))
-                        .toString())
+            .map(name ->
+                new StringBuilder(name).deleteCharAt(random.nextInt(name.length() - 1)).toString())
             .filter(slip -> !names.contains(slip))
             .distinct()
             .toList();

@@ -19,12 +19,12 @@ class ConcurrentProbesTest {
       delimiter = '|',
       textBlock =
           """
-      true  | name: plain      | --diff         | 2
-      false | name: plain      | --diff         | 1
-      true  | name: plain      | --no-lookahead | 1
-      true  | lookahead: false | --diff         | 1
-      true  | timeout: 300     | --diff         | 1
-      """)
+          true  | name: plain      | --diff         | 2
+          false | name: plain      | --diff         | 1
+          true  | name: plain      | --no-lookahead | 1
+          true  | lookahead: false | --diff         | 1
+          true  | timeout: 300     | --diff         | 1
+          """)
   void usesAHelperOnlyIfModuleTaskAndRunAllowIt(
       boolean concurrent, String keyword, String option, int shells, @TempDir Path folder)
       throws IOException {

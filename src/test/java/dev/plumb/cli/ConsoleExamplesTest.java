@@ -86,12 +86,11 @@ class ConsoleExamplesTest {
         .group(3)
         .lines()
         .filter(line -> line.startsWith("$ "))
-        .forEach(
-            line ->
-                console
-                    .append(line)
-                    .append('\n')
-                    .append(line.startsWith("$ plumb ") ? plumb(line) : shell(line)));
+        .forEach(line ->
+            console
+                .append(line)
+                .append('\n')
+                .append(line.startsWith("$ plumb ") ? plumb(line) : shell(line)));
     return console + "```\n";
   }
 

@@ -23,14 +23,14 @@ class CredentialReportsTest extends TeamFixture {
         "modules/agent.yml",
         onHost(
             """
-        doc: Registers an agent.
-        args:
-          password: {doc: Its password., example: x}
-        probes:
-          mark: {stat: ~agent}
-        properties:
-          registered: {now: mark.exists, wanted: "true", steps: [{run: ["false", "${password}"]}]}
-        """));
+            doc: Registers an agent.
+            args:
+              password: {doc: Its password., example: x}
+            probes:
+              mark: {stat: ~agent}
+            properties:
+              registered: {now: mark.exists, wanted: "true", steps: [{run: ["false", "${password}"]}]}
+            """));
     sh("mkdir ~reports");
   }
 

@@ -283,12 +283,12 @@ class DiffsTest {
     assertThat(
             check(
                 """
-        - copy: {src: tree/word, dest: HOST/word, mode: '0600'}
-        - copy: {src: tree/word, dest: HOST/renamed, mode: '0600'}
-        - copy: {src: %1$s/word, dest: HOST/remote, remote_src: true, mode: '0600'}
-        - copy: {src: tree, dest: HOST/local/, mode: '0600'}
-        - copy: {src: %1$s, dest: HOST/far/, remote_src: true, mode: '0600'}
-        """
+                - copy: {src: tree/word, dest: HOST/word, mode: '0600'}
+                - copy: {src: tree/word, dest: HOST/renamed, mode: '0600'}
+                - copy: {src: %1$s/word, dest: HOST/remote, remote_src: true, mode: '0600'}
+                - copy: {src: tree, dest: HOST/local/, mode: '0600'}
+                - copy: {src: %1$s, dest: HOST/far/, remote_src: true, mode: '0600'}
+                """
                     .formatted(project.path("tree"))))
         .contains("(no lines of host/far/tree/word: other users cannot read it)", "+********")
         .doesNotContain("SECRET");

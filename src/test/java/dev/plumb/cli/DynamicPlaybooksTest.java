@@ -152,16 +152,16 @@ class DynamicPlaybooksTest {
     write("old.txt", "old");
     String playbook =
         """
-            - hosts: a
-              vars: {folder: "${playbook_dir}"}
-              tasks:
-                - shell: "cd ${folder} && echo made >made.txt && echo new >old.txt"
-                - debug: {msg: "${file(folder + '/made.txt')} ${file(folder + '/old.txt')}"}
-                - copy: {src: made.txt, dest: "${folder}/copy.txt"}
-                - shell: "cd ${folder} && echo newer >made.txt"
-                - copy: {src: made.txt, dest: "${folder}/copy.txt"}
-                - debug: {msg: "${pipe('cat ' + folder + '/copy.txt')}"}
-            """;
+        - hosts: a
+          vars: {folder: "${playbook_dir}"}
+          tasks:
+            - shell: "cd ${folder} && echo made >made.txt && echo new >old.txt"
+            - debug: {msg: "${file(folder + '/made.txt')} ${file(folder + '/old.txt')}"}
+            - copy: {src: made.txt, dest: "${folder}/copy.txt"}
+            - shell: "cd ${folder} && echo newer >made.txt"
+            - copy: {src: made.txt, dest: "${folder}/copy.txt"}
+            - debug: {msg: "${pipe('cat ' + folder + '/copy.txt')}"}
+        """;
 
     assertThat(plumb("check", playbook)).endsWith("status 2\n");
     String told = plumb("apply", playbook);

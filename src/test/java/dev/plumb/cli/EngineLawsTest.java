@@ -378,10 +378,10 @@ class EngineLawsTest {
         0,
         "apply " + option,
         """
-     tasks:
-     - {debug: {}, register: r, until: %s, changed_when: %s, retries: 1, delay: 0, ignore_errors: true, notify: h}
-     handlers: [{name: h, command: touch DIR/log}]
-     """
+        tasks:
+        - {debug: {}, register: r, until: %s, changed_when: %s, retries: 1, delay: 0, ignore_errors: true, notify: h}
+        handlers: [{name: h, command: touch DIR/log}]
+        """
             .formatted(until, changed));
 
     assertThat(Files.exists(project.file("log"))).isEqualTo(notifies);
@@ -414,13 +414,13 @@ class EngineLawsTest {
         2,
         "check --ansible",
         """
-     tasks:
-     - {shell: sleep 0; %s, changed_when: false, register: r}
-     - set_fact: {found: "{{ r.stdout_lines }}"}
-     - {%s, loop: "{{ found }}"}
-     - copy: {dest: DIR/conf/a, content: x}
-     - copy: {dest: DIR/elsewhere, content: x}
-     """
+        tasks:
+        - {shell: sleep 0; %s, changed_when: false, register: r}
+        - set_fact: {found: "{{ r.stdout_lines }}"}
+        - {%s, loop: "{{ found }}"}
+        - copy: {dest: DIR/conf/a, content: x}
+        - copy: {dest: DIR/elsewhere, content: x}
+        """
             .formatted(query, change));
 
     assertThat(project.output()).contains("changed=0 unknown=" + unknown);
@@ -431,11 +431,11 @@ class EngineLawsTest {
     write("v.yml", "release: new");
     String play =
         """
-     tasks:
-     - {command: echo v, register: r}
-     - include_vars: ${r.stdout}.yml
-     - copy: {dest: DIR/log, content: "${release}"}
-     """;
+        tasks:
+        - {command: echo v, register: r}
+        - include_vars: ${r.stdout}.yml
+        - copy: {dest: DIR/log, content: "${release}"}
+        """;
 
     run(2, "check", play);
     run(0, "apply", play);
@@ -448,10 +448,10 @@ class EngineLawsTest {
     write(
         "roles/app/tasks/main.yml",
         """
-     - {name: set up, command: sleep 0, changed_when: false, register: r}
-     - {copy: {dest: DIR/conf, content: x}, when: r.rc == 1}
-     - {name: set up, command: touch DIR/log}
-     """);
+        - {name: set up, command: sleep 0, changed_when: false, register: r}
+        - {copy: {dest: DIR/conf, content: x}, when: r.rc == 1}
+        - {name: set up, command: touch DIR/log}
+        """);
 
     run(2, "check --ansible", "roles: [app]");
 
@@ -464,12 +464,12 @@ class EngineLawsTest {
         0,
         "apply --ansible --diff",
         """
-     vars: {passphrase: Hx93kQpLm27 VzT4wB8nC, text: "{{ {'k': 'word ' * 14 ~ passphrase} | to_nice_yaml }}"}
-     tasks:
-     - debug: {msg: "{{ text }}"}
-     - debug: {msg: ["{{ text }}"]}
-     - copy: {dest: DIR/log, content: "{{ text }}"}
-     """);
+        vars: {passphrase: Hx93kQpLm27 VzT4wB8nC, text: "{{ {'k': 'word ' * 14 ~ passphrase} | to_nice_yaml }}"}
+        tasks:
+        - debug: {msg: "{{ text }}"}
+        - debug: {msg: ["{{ text }}"]}
+        - copy: {dest: DIR/log, content: "{{ text }}"}
+        """);
 
     assertThat(project.file("log")).content().contains("Lm27\n");
     assertThat(project.output()).doesNotContain("Hx93kQ", "4wB8nC");
@@ -490,11 +490,11 @@ class EngineLawsTest {
         2,
         "check --ansible",
         """
-     tasks:
-     - {command: sleep 0, changed_when: false, register: r}
-     - {%s, when: r.rc == 0}
-     - {copy: {dest: DIR/log, content: x}, when: %s}
-     """
+        tasks:
+        - {command: sleep 0, changed_when: false, register: r}
+        - {%s, when: r.rc == 0}
+        - {copy: {dest: DIR/log, content: x}, when: %s}
+        """
             .formatted(task, condition));
   }
 
@@ -504,11 +504,11 @@ class EngineLawsTest {
         2,
         "check --ansible -i a,b",
         """
-     any_errors_fatal: true
-     tasks:
-     - block: [{command: sleep 0, changed_when: false, when: inventory_hostname == 'a'}]
-       rescue: [copy: {dest: DIR/log, content: x}]
-     """);
+        any_errors_fatal: true
+        tasks:
+        - block: [{command: sleep 0, changed_when: false, when: inventory_hostname == 'a'}]
+          rescue: [copy: {dest: DIR/log, content: x}]
+        """);
 
     assertThat(project.output()).contains("2 hosts unknown");
   }
@@ -520,10 +520,10 @@ class EngineLawsTest {
     Files.createSymbolicLink(project.file("link"), project.file("log"));
     String play =
         """
-     tasks:
-     - lineinfile: {path: DIR/link, line: new}
-     - copy: {dest: DIR/log, content: "%s\\n"}
-     """
+        tasks:
+        - lineinfile: {path: DIR/link, line: new}
+        - copy: {dest: DIR/log, content: "%s\\n"}
+        """
             .formatted(content);
 
     run(2, "check", play);

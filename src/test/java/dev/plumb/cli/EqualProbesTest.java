@@ -41,10 +41,10 @@ class EqualProbesTest {
       delimiter = '|',
       textBlock =
           """
-      stdout  | command: cat UUID, changed_when: false, check_mode: false, environment: {LANGUAGE: ""}
-      content | slurp: {src: UUID}
-      count   | counted: {}
-      """)
+          stdout  | command: cat UUID, changed_when: false, check_mode: false, environment: {LANGUAGE: ""}
+          content | slurp: {src: UUID}
+          count   | counted: {}
+          """)
   void givesEachItemItsOwnAnswer(String key, String task) {
     String tasks =
         """

@@ -58,11 +58,10 @@ class EverydayPlaybooksTest {
                         Map.of("HOME", folder.toString()),
                         folder,
                         Optional.empty())
-                    .withPrompter(
-                        (text, _) -> {
-                          questions.add(text);
-                          return answer;
-                        }))
+                    .withPrompter((text, _) -> {
+                      questions.add(text);
+                      return answer;
+                    }))
             .run(words.toArray(String[]::new));
     return bytes.toString(StandardCharsets.UTF_8) + "status " + status + "\n";
   }
@@ -446,12 +445,12 @@ class EverydayPlaybooksTest {
       delimiter = '|',
       textBlock =
           """
-      wait_for: {path: /dev/zero, search_regex: a, timeout: 2} | /dev/zero is not a regular file
-      cron: {name: a, job: b, minute: 61}                      | takes numbers up to 59 in "minute"
-      cron: {name: a, job: b, hour: 20-24}                     | takes numbers up to 23 in "hour"
-      group: {name: root, state: absent}                       | is the primary group of the user root
-      file: {path: /, owner: "00"}                             | 1 host in sync
-      """)
+          wait_for: {path: /dev/zero, search_regex: a, timeout: 2} | /dev/zero is not a regular file
+          cron: {name: a, job: b, minute: 61}                      | takes numbers up to 59 in "minute"
+          cron: {name: a, job: b, hour: 20-24}                     | takes numbers up to 23 in "hour"
+          group: {name: root, state: absent}                       | is the primary group of the user root
+          file: {path: /, owner: "00"}                             | 1 host in sync
+          """)
   void predictsTheOutcome(String task, String expected) throws IOException {
     assertThat(plumb("check", "- {hosts: a, tasks: [{%s}]}".formatted(task))).contains(expected);
   }

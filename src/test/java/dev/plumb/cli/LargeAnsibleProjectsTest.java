@@ -37,11 +37,11 @@ class LargeAnsibleProjectsTest {
             run(
                 0,
                 """
-    - debug:
-      module_defaults: {group/acme.shop.all: {msg: of the group}}
-    - module_defaults: {debug: {msg: outer}}
-      block: [{debug: {}, module_defaults: {debug: {}}}]
-    """))
+                - debug:
+                  module_defaults: {group/acme.shop.all: {msg: of the group}}
+                - module_defaults: {debug: {msg: outer}}
+                  block: [{debug: {}, module_defaults: {debug: {}}}]
+                """))
         .contains("of the group", "Hello world!")
         .doesNotContain("outer");
   }
@@ -99,10 +99,10 @@ class LargeAnsibleProjectsTest {
     run(
         0,
         """
-    - {ping: {}, register: own}
-    - {ansible.builtin.ping: {}, register: usual}
-    - assert: {that: own.ping == 'own' and usual.ping == 'pong'}
-    """,
+        - {ping: {}, register: own}
+        - {ansible.builtin.ping: {}, register: usual}
+        - assert: {that: own.ping == 'own' and usual.ping == 'pong'}
+        """,
         "--ansible-plugins");
   }
 
@@ -163,9 +163,9 @@ class LargeAnsibleProjectsTest {
     project.write(
         SHOP + "roles/common/tasks/sub/second.yml",
         """
-    - debug: {msg: "{{ role_name }} {{ ansible_role_name }} {{ ansible_parent_role_names | first }}"}
-      tags: "{{ ansible_parent_role_names | first }}_setup"
-    """);
+        - debug: {msg: "{{ role_name }} {{ ansible_role_name }} {{ ansible_parent_role_names | first }}"}
+          tags: "{{ ansible_parent_role_names | first }}_setup"
+        """);
 
     assertThat(run(0, "- import_role: {role: acme.shop.web}"))
         .contains("common acme.shop.common acme.shop.web");
@@ -183,10 +183,10 @@ class LargeAnsibleProjectsTest {
     run(
         0,
         """
-    - shell: git init -q a && git -C a -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a && git clone -q "file://$PWD/a" b
-    - {git: {repo: "{{ playbook_dir }}/a", dest: "{{ playbook_dir }}/b"}, register: clone}
-    - assert: {that: clone is not changed}
-    """);
+        - shell: git init -q a && git -C a -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a && git clone -q "file://$PWD/a" b
+        - {git: {repo: "{{ playbook_dir }}/a", dest: "{{ playbook_dir }}/b"}, register: clone}
+        - assert: {that: clone is not changed}
+        """);
   }
 
   @Test
@@ -195,13 +195,13 @@ class LargeAnsibleProjectsTest {
         run(
             3,
             """
-    - debug: {msg: first task}
-    - win_ping:
-    - win_ping:
-    - debug: {msg: '{{ 1 | sparkle }}'}
-    - {win_user: {}, when: ansible_os_family | default('') == 'Windows'}
-    - {win_copy: {}, ignore_errors: true}
-    """);
+            - debug: {msg: first task}
+            - win_ping:
+            - win_ping:
+            - debug: {msg: '{{ 1 | sparkle }}'}
+            - {win_user: {}, when: ansible_os_family | default('') == 'Windows'}
+            - {win_copy: {}, ignore_errors: true}
+            """);
 
     assertThat(output.substring(0, output.indexOf("Play \"")))
         .containsOnlyOnce("no module")
@@ -246,10 +246,10 @@ class LargeAnsibleProjectsTest {
     project.write(
         "roles/inner/tasks/main.yml",
         """
-      - template: {src: a.j2, dest: "{{ playbook_dir }}/made"}
-      - include_vars: more.yml
-      - assert: {that: "lookup('template', 'a.j2') == word"}
-      """);
+        - template: {src: a.j2, dest: "{{ playbook_dir }}/made"}
+        - include_vars: more.yml
+        - assert: {that: "lookup('template', 'a.j2') == word"}
+        """);
 
     run(0, "- import_role: {name: outer}");
     assertThat(project.file("made")).hasContent("outer");
@@ -313,12 +313,12 @@ class LargeAnsibleProjectsTest {
     run(
         0,
         """
-  - openssh_keypair: &key {path: "{{ playbook_dir }}/key", type: ed25519, mode: "0600"}
-  - {file: {path: "{{ playbook_dir }}/key.pub", mode: "0644"}, register: drift}
-  - {openssh_keypair: *key, register: repair}
-  - {openssh_keypair: *key, register: again}
-  - assert: {that: drift is changed and repair is changed and again is not changed}
-  """);
+        - openssh_keypair: &key {path: "{{ playbook_dir }}/key", type: ed25519, mode: "0600"}
+        - {file: {path: "{{ playbook_dir }}/key.pub", mode: "0644"}, register: drift}
+        - {openssh_keypair: *key, register: repair}
+        - {openssh_keypair: *key, register: again}
+        - assert: {that: drift is changed and repair is changed and again is not changed}
+        """);
   }
 
   @Test
@@ -331,11 +331,11 @@ class LargeAnsibleProjectsTest {
         project.write(
             "site.yml",
             """
-  - hosts: localhost
-    tasks:
-      - {command: id -un, register: id}
-      - assert: {that: a + b == 3 and id.stdout != 'nobody'}
-  """);
+            - hosts: localhost
+              tasks:
+                - {command: id -un, register: id}
+                - assert: {that: a + b == 3 and id.stdout != 'nobody'}
+            """);
 
     assertThat(project.plumb("apply", "--ansible", site, "-i", "a,")).as(project::output).isZero();
   }
@@ -347,13 +347,13 @@ class LargeAnsibleProjectsTest {
         project.write(
             "site.yml",
             """
-  - hosts: all
-    vars: {ansible_python_interpreter: /opt/python}
-    tasks:
-      - assert: {that: ansible_python.executable == '/opt/python'}
-      - setup:
-      - assert: {that: ansible_facts.python.executable == '/opt/python'}
-  """);
+            - hosts: all
+              vars: {ansible_python_interpreter: /opt/python}
+              tasks:
+                - assert: {that: ansible_python.executable == '/opt/python'}
+                - setup:
+                - assert: {that: ansible_facts.python.executable == '/opt/python'}
+            """);
 
     assertThat(project.plumb("apply", "--ansible", site, "-i", "a,", "-c", "local"))
         .as(project::output)

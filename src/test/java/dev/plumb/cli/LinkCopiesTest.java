@@ -25,13 +25,13 @@ class LinkCopiesTest extends TeamFixture {
         "bin/cp",
         onHost(
                 """
-        #!/bin/sh
-        eval "last=\\${$#}"
-        case $1 in -*L*) ;; *)
-          for word; do case $word in -* | "$last") ;; *) find "$word" -type l >>~links ;; esac; done
-        esac
-        exec /bin/cp "$@"
-        """)
+                #!/bin/sh
+                eval "last=\\${$#}"
+                case $1 in -*L*) ;; *)
+                  for word; do case $word in -* | "$last") ;; *) find "$word" -type l >>~links ;; esac; done
+                esac
+                exec /bin/cp "$@"
+                """)
             .getBytes(StandardCharsets.UTF_8));
     shell.write("links", "");
     shell.variables.put("PATH", onHost("~bin:/usr/bin:/bin:/usr/sbin:/sbin"));

@@ -27,9 +27,9 @@ class OwnersTest extends TeamFixture {
         "roles/app/tasks/main.yml",
         onHost(
             """
-        - {name: settings, copy: {dest: '~${app}.conf', content: '${workers!2}'}, notify: restart}
-        - {name: migrate, command: 'test ! -e ~${app}.down', changed_when: false}
-        """));
+            - {name: settings, copy: {dest: '~${app}.conf', content: '${workers!2}'}, notify: restart}
+            - {name: migrate, command: 'test ! -e ~${app}.down', changed_when: false}
+            """));
     at.write(
         "roles/app/handlers/main.yml",
         onHost("- {name: restart, shell: 'cat ~${app}.conf >>~${app}.starts'}"));
@@ -68,12 +68,12 @@ class OwnersTest extends TeamFixture {
       delimiter = '|',
       textBlock =
           """
-      true | site.yml -i shop.ini | site.yml
-          true | site.yml -i common.ini -i shop.ini | site.yml -i common.ini -i blog.ini
-      echo two app=shop >>hosts | site.yml -l two | site.yml -l one
-      for a in shop blog; do echo "- {hosts: all, vars: {app: $a}, roles: [app]}" >$a.yml; done | shop.yml | blog.yml
-      for a in shop blog; do echo "- {import_playbook: site.yml, vars: {app: $a}}" >$a.yml; done | shop.yml | blog.yml
-      """)
+          true | site.yml -i shop.ini | site.yml
+              true | site.yml -i common.ini -i shop.ini | site.yml -i common.ini -i blog.ini
+          echo two app=shop >>hosts | site.yml -l two | site.yml -l one
+          for a in shop blog; do echo "- {hosts: all, vars: {app: $a}, roles: [app]}" >$a.yml; done | shop.yml | blog.yml
+          for a in shop blog; do echo "- {import_playbook: site.yml, vars: {app: $a}}" >$a.yml; done | shop.yml | blog.yml
+          """)
   void runsAPendingHandlerOnlyForItsOwner(String layout, String shop, String blog)
       throws IOException {
     sh(layout);
@@ -115,10 +115,10 @@ class OwnersTest extends TeamFixture {
       delimiter = '|',
       textBlock =
           """
-      - {hosts: all, roles: [app], tasks: [{include_tasks: "${'more'}.yml"}]} | s/cat/head/
-      - {hosts: all, name: renamed, roles: [app]} | s/cat/head/
-      - {hosts: all, roles: [app]} | s/shell/command/
-      """)
+          - {hosts: all, roles: [app], tasks: [{include_tasks: "${'more'}.yml"}]} | s/cat/head/
+          - {hosts: all, name: renamed, roles: [app]} | s/cat/head/
+          - {hosts: all, roles: [app]} | s/shell/command/
+          """)
   void warnsOfAPendingHandlerThatIsGone(String play, String edit) {
     leavePending("apply site.yml -i shop.ini");
     at.write("site.yml", play);

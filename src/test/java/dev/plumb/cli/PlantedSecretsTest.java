@@ -267,12 +267,10 @@ class PlantedSecretsTest {
     PLANTED
         .matcher(text)
         .results()
-        .forEach(
-            match ->
-                found.add(
-                    text.substring(
-                        Math.max(0, match.start() - 60),
-                        Math.min(text.length(), match.end() + 20))));
+        .forEach(match ->
+            found.add(
+                text.substring(
+                    Math.max(0, match.start() - 60), Math.min(text.length(), match.end() + 20))));
     return found;
   }
 

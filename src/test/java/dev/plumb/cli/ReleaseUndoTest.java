@@ -393,13 +393,13 @@ class ReleaseUndoTest extends TeamFixture {
         "site.yml",
         onHost(
             """
-        - hosts: all
-          serial: 1
-          tasks:
-            - file: {path: '~${inventory_hostname}.new', state: directory}
-            - file: {path: '~${inventory_hostname}', src: '${inventory_hostname}.new', state: link}
-        %s    - {name: load, command: ~appctl restart}
-        """
+            - hosts: all
+              serial: 1
+              tasks:
+                - file: {path: '~${inventory_hostname}.new', state: directory}
+                - file: {path: '~${inventory_hostname}', src: '${inventory_hostname}.new', state: link}
+            %s    - {name: load, command: ~appctl restart}
+            """
                 .formatted(byHandler ? "      notify: load\n  handlers:\n" : "")));
     plumb(0, "apply site.yml");
     sh(": >~log");

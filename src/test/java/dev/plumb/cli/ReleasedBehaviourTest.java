@@ -186,12 +186,12 @@ class ReleasedBehaviourTest {
     applies(
         false,
         """
-          - template: {src: marked.ftl, dest: DIR/marked}
-          - debug: {msg: "::notice::done"}
-          - uri: {url: "http://127.0.0.1:1/", method: POST}
-            environment: {HTTP_PROXY: "http://127.0.0.1:1", http_proxy: ""}
-            ignore_errors: true
-          """);
+        - template: {src: marked.ftl, dest: DIR/marked}
+        - debug: {msg: "::notice::done"}
+        - uri: {url: "http://127.0.0.1:1/", method: POST}
+          environment: {HTTP_PROXY: "http://127.0.0.1:1", http_proxy: ""}
+          ignore_errors: true
+        """);
 
     assertThat(project.file("marked")).hasContent("a");
     assertThat(project.output())

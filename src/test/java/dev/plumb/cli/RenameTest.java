@@ -268,9 +268,9 @@ class RenameTest extends TeamFixture {
         "roles/app/tasks/main.yml",
         onHost(
             """
-        - {shell: 'echo $(ls ~apps) >>~seen', changed_when: false}
-        - {name: app, copy: {dest: '~apps/${app}', content: x}, notify: noted}
-        """));
+            - {shell: 'echo $(ls ~apps) >>~seen', changed_when: false}
+            - {name: app, copy: {dest: '~apps/${app}', content: x}, notify: noted}
+            """));
     at.write("roles/app/handlers/main.yml", "- {name: noted, command: 'true'}");
     String site = "[{hosts: all, roles: [{role: app, app: blog}, {role: app, app: %s}]}]";
     sh("mkdir ~apps");

@@ -257,9 +257,8 @@ class SafeUndoTest {
   void endsWithAtMostFiveShortLines() {
     String commands =
         IntStream.range(0, 30)
-            .mapToObj(
-                number ->
-                    "- {name: a long name of command %d, command: 'true'}\n".formatted(number))
+            .mapToObj(number ->
+                "- {name: a long name of command %d, command: 'true'}\n".formatted(number))
             .collect(Collectors.joining());
 
     apply(commands + SETTINGS + FAILURE, "--undo-on-failure");

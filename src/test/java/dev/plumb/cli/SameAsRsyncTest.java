@@ -88,12 +88,11 @@ class SameAsRsyncTest {
       }
     }
     List<String> options =
-        Stream.generate(
-                () ->
-                    pick(List.of(
-                            "--exclude='%s'",
-                            "--exclude '%s'", "--include='%s'", "--filter='P %s'", "-a"))
-                        .replace("%s", pick(PATTERNS)))
+        Stream.generate(() ->
+                pick(List.of(
+                        "--exclude='%s'",
+                        "--exclude '%s'", "--include='%s'", "--filter='P %s'", "-a"))
+                    .replace("%s", pick(PATTERNS)))
             .limit(random.nextInt(4))
             .toList();
     rsync.addAll(options);
@@ -227,10 +226,9 @@ class SameAsRsyncTest {
     if (random.nextInt(4) == 0) {
       Files.write(
           directory.resolve(".rsync-filter"),
-          Stream.generate(
-                  () ->
-                      pick(List.of("- ", "- ", "exclude ", "+ ", "P ", "hide ", "R ", "S_", "# "))
-                          + pick(PATTERNS))
+          Stream.generate(() ->
+                  pick(List.of("- ", "- ", "exclude ", "+ ", "P ", "hide ", "R ", "S_", "# "))
+                      + pick(PATTERNS))
               .limit(3)
               .toList());
     }

@@ -139,16 +139,14 @@ class SavedFormsTest {
             "run.sh", "script: run.sh",
             "hidden", "copy: {src: hidden, dest: '${playbook_dir}/out'}",
             "extra.yml", "include_vars: extra.yml")
-        .forEach(
-            (file, task) -> {
-              assertThat(project.run("apply", "- " + task, "--vault-password-file=password"))
-                  .as(project::output)
-                  .isIn(3, 5);
-              assertThat(project.output())
-                  .containsPattern(
-                      file + "\"? is not UTF-8 text, from line 1 on. Save it as UTF-8");
-              assertThat(project.file("out")).doesNotExist();
-            });
+        .forEach((file, task) -> {
+          assertThat(project.run("apply", "- " + task, "--vault-password-file=password"))
+              .as(project::output)
+              .isIn(3, 5);
+          assertThat(project.output())
+              .containsPattern(file + "\"? is not UTF-8 text, from line 1 on. Save it as UTF-8");
+          assertThat(project.file("out")).doesNotExist();
+        });
   }
 
   @Test

@@ -17,19 +17,19 @@ abstract class TeamFixture {
 
   static final String NOTE =
       """
-   doc: Keeps a note and a link to it.
-   args:
-     path: {type: path, doc: The file., example: /srv/note}
-   probes:
-     found: {stat: "${path}"}
-   properties:
-     note:
-       now: found.exists
-       wanted: "true"
-       steps:
-         - run: [touch, "${path}"]
-         - run: [ln, -s, "${path}", "${path}.link"]
-   """;
+      doc: Keeps a note and a link to it.
+      args:
+        path: {type: path, doc: The file., example: /srv/note}
+      probes:
+        found: {stat: "${path}"}
+      properties:
+        note:
+          now: found.exists
+          wanted: "true"
+          steps:
+            - run: [touch, "${path}"]
+            - run: [ln, -s, "${path}", "${path}.link"]
+      """;
 
   /** The directory of the record, for a shell. */
   static final String STATE =
@@ -80,11 +80,10 @@ abstract class TeamFixture {
     return onHost(
         "- hosts: %s\n  tasks:\n".formatted(hosts)
             + Stream.of(tasks)
-                .map(
-                    task ->
-                        task.contains(":")
-                            ? task
-                            : "{name: %s, copy: {dest: ~%<s, content: x}}".formatted(task))
+                .map(task ->
+                    task.contains(":")
+                        ? task
+                        : "{name: %s, copy: {dest: ~%<s, content: x}}".formatted(task))
                 .map(task -> "  - " + task + "\n")
                 .collect(Collectors.joining()));
   }

@@ -449,10 +449,10 @@ class TeamTest extends TeamFixture {
   void prunesTheFootprintOfAJarsModule() {
     sh(
         """
-  %1$s/bin/javac -proc:none -cp '%2$s' -d ../classes %3$s/java/org/example/*.java
-  %1$s/bin/jar cf ../own.jar -C ../classes . -C %3$s/resources .
-  echo 'modules: ../own.jar' >>plumb.yml
-  """
+        %1$s/bin/javac -proc:none -cp '%2$s' -d ../classes %3$s/java/org/example/*.java
+        %1$s/bin/jar cf ../own.jar -C ../classes . -C %3$s/resources .
+        echo 'modules: ../own.jar' >>plumb.yml
+        """
             .formatted(
                 System.getProperty("java.home"),
                 Path.of("target/classes").toAbsolutePath(),

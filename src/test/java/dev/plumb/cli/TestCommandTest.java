@@ -200,10 +200,10 @@ class TestCommandTest {
 
     test(
         """
-  - {copy: {content: a, dest: DIR/seed, backup: true}, register: seed}
-  - {command: touch DIR/imported, when: seed.changed}
-  - copy: {content: a, dest: DIR/linked}
-  """,
+        - {copy: {content: a, dest: DIR/seed, backup: true}, register: seed}
+        - {command: touch DIR/imported, when: seed.changed}
+        - copy: {content: a, dest: DIR/linked}
+        """,
         "--disturb");
 
     assertThat(project.output()).contains("content of seed changed; detected");

@@ -152,14 +152,14 @@ class UndoTest {
             "site.yml",
             at(
                 """
-        - hosts: all
-          serial: 2
-          tasks:
-            - {copy: {dest: "@${inventory_hostname}", content: new}, notify: reload}
-            - {command: "test ${inventory_hostname} != old", changed_when: false}
-          handlers:
-            - {name: reload, command: "touch @reloaded-${inventory_hostname}"}
-        """));
+                - hosts: all
+                  serial: 2
+                  tasks:
+                    - {copy: {dest: "@${inventory_hostname}", content: new}, notify: reload}
+                    - {command: "test ${inventory_hostname} != old", changed_when: false}
+                  handlers:
+                    - {name: reload, command: "touch @reloaded-${inventory_hostname}"}
+                """));
     expect(
         3,
         project.plumb("apply", site, "-i", "good,old,later", "-c", "local", "--undo-on-failure"));

@@ -24,13 +24,13 @@ class VarsCommandTest {
     assertThat(project.output())
         .isEqualTo(
             """
-        Play "web" at site.yml:1:3
-        port = 3
-          set at    site.yml:2:16 (play): 3
-          overrides group_vars/web.yml:2:7 (inventory): 2
-          overrides hosts.yml:3:16 (inventory): 1
-          overrides roles/app/defaults/main.yml:1:7 (role defaults): 0
-        """);
+            Play "web" at site.yml:1:3
+            port = 3
+              set at    site.yml:2:16 (play): 3
+              overrides group_vars/web.yml:2:7 (inventory): 2
+              overrides hosts.yml:3:16 (inventory): 1
+              overrides roles/app/defaults/main.yml:1:7 (role defaults): 0
+            """);
     assertThat(project.plumb("vars", "a", "-i", hosts)).isZero();
     assertThat(project.output()).contains("url = \"********:2\"").doesNotContain("hunter2");
     assertThat(project.plumb("vars", "a", "prot", "-i", hosts)).isEqualTo(5);

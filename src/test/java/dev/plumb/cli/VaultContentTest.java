@@ -360,13 +360,13 @@ class VaultContentTest {
   @CsvSource(
       textBlock =
           """
-      edit of-prod,                                     of-prod, prod, new, ab
-      edit of-dev,                                      of-dev,  dev,  old, ab
-      create made --encrypt-vault-id prod,              made,    prod, new, b
-      encrypt plain ./plain --encrypt-vault-id prod,    plain,   prod, new, a
-      encrypt plain --encrypt-vault-id dev --output to, to,      dev,  old, a
-      rekey of-prod of-dev --new-vault-id next@new,     of-dev,  next, new, a
-      """)
+          edit of-prod,                                     of-prod, prod, new, ab
+          edit of-dev,                                      of-dev,  dev,  old, ab
+          create made --encrypt-vault-id prod,              made,    prod, new, b
+          encrypt plain ./plain --encrypt-vault-id prod,    plain,   prod, new, a
+          encrypt plain --encrypt-vault-id dev --output to, to,      dev,  old, a
+          rekey of-prod of-dev --new-vault-id next@new,     of-dev,  next, new, a
+          """)
   void encryptsForTheRightOneOfSeveralIds(
       String line, String file, String id, String password, String text) throws IOException {
     assertThat(withTwoIds(line)).as(project::output).isZero();
@@ -386,15 +386,15 @@ class VaultContentTest {
   @CsvSource(
       textBlock =
           """
-      encrypt plain,                               Several vault passwords
-      create made,                                 Several vault passwords
-      encrypt-string a,                            Several vault passwords
-      encrypt plain --encrypt-vault-id test,       No vault password
-      create plain --encrypt-vault-id dev,         File exists
-      encrypt plain of-dev --encrypt-vault-id dev, Already encrypted
-      decrypt of-dev plain,                        Not encrypted
-      decrypt of-dev of-prod --output made,        only one FILE
-      """)
+          encrypt plain,                               Several vault passwords
+          create made,                                 Several vault passwords
+          encrypt-string a,                            Several vault passwords
+          encrypt plain --encrypt-vault-id test,       No vault password
+          create plain --encrypt-vault-id dev,         File exists
+          encrypt plain of-dev --encrypt-vault-id dev, Already encrypted
+          decrypt of-dev plain,                        Not encrypted
+          decrypt of-dev of-prod --output made,        only one FILE
+          """)
   void writesNothingForADoubtfulRequest(String line, String problem) throws IOException {
     assertThat(withTwoIds(line)).isEqualTo(5);
 

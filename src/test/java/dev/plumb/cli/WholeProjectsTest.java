@@ -102,11 +102,11 @@ class WholeProjectsTest {
             run(
                 0,
                 """
-        - {shell: {_raw_params: echo $0}, register: a}
-        - {shell: echo $0, register: b, args: {executable: /bin/sh}}
-        - {shell: echo $0, register: c, vars: {ansible_shell_executable: /bin/sh}}
-        - debug: {msg: "{{ a.stdout }} {{ b.stdout }} {{ c.stdout }}"}
-        """))
+                - {shell: {_raw_params: echo $0}, register: a}
+                - {shell: echo $0, register: b, args: {executable: /bin/sh}}
+                - {shell: echo $0, register: c, vars: {ansible_shell_executable: /bin/sh}}
+                - debug: {msg: "{{ a.stdout }} {{ b.stdout }} {{ c.stdout }}"}
+                """))
         .contains("/bin/bash /bin/sh /bin/sh");
   }
 
@@ -129,13 +129,13 @@ class WholeProjectsTest {
             run(
                 0,
                 """
-        - vars: {r: 7, m: {"p{{ r }}": 1}, raw: !unsafe {"u{{ r }}": 1}, text: !unsafe '{"h{{ r }}": 1}'}
-          block:
-            - {debug: {msg: "a {{ item.key }}"}, loop: "{{ m | combine(raw, text | from_yaml, text | from_json) | dict2items }}"}
-            - {debug: {msg: "b {{ item.key }}"}, with_dict: {"q{{ r }}": 1}}
-            - set_fact: {copy: "{{ m }}", names: "{{ m | list }}"}
-            - {debug: {msg: "c {{ item }} {{ names[0] }} {{ m | join }}"}, loop: "{{ copy.keys() | list }}"}
-        """))
+                - vars: {r: 7, m: {"p{{ r }}": 1}, raw: !unsafe {"u{{ r }}": 1}, text: !unsafe '{"h{{ r }}": 1}'}
+                  block:
+                    - {debug: {msg: "a {{ item.key }}"}, loop: "{{ m | combine(raw, text | from_yaml, text | from_json) | dict2items }}"}
+                    - {debug: {msg: "b {{ item.key }}"}, with_dict: {"q{{ r }}": 1}}
+                    - set_fact: {copy: "{{ m }}", names: "{{ m | list }}"}
+                    - {debug: {msg: "c {{ item }} {{ names[0] }} {{ m | join }}"}, loop: "{{ copy.keys() | list }}"}
+                """))
         .contains("a p7", "a u{{ r }}", "a h{{ r }}", "b q7", "c p7 p7 p{{ r }}", "(item p7)")
         .doesNotContain("h7");
   }
@@ -189,9 +189,9 @@ class WholeProjectsTest {
             run(
                 0,
                 """
-        - {include_role: {name: "{{ item }}", public: "{{ item == 'a' }}"}, loop: [a, b]}
-        - debug: {msg: "roles {{ ansible_role_names | join }}."}
-        """))
+                - {include_role: {name: "{{ item }}", public: "{{ item == 'a' }}"}, loop: [a, b]}
+                - debug: {msg: "roles {{ ansible_role_names | join }}."}
+                """))
         .contains("roles a.");
   }
 
@@ -201,9 +201,9 @@ class WholeProjectsTest {
             run(
                 0,
                 """
-        - {synchronize: {src: a, dest: /b, rsync_opts: [--hard-links]}, when: x}
-        - {acme.store.gem: {name: a}, when: x}
-        """,
+                - {synchronize: {src: a, dest: /b, rsync_opts: [--hard-links]}, when: x}
+                - {acme.store.gem: {name: a}, when: x}
+                """,
                 "--syntax-check"))
         .contains(
             "plumb cannot run these tasks",
@@ -217,17 +217,17 @@ class WholeProjectsTest {
             run(
                 2,
                 """
-      - ignore_errors: true
-        block:
-          - {fail: {msg: first}, ignore_errors: "{{ x | default(omit) }}"}
-      - command: "true"
-        become: "{{ x | default(omit) }}"
-        become_user: no-such-user
-        become_method: "{{ omit }}"
-        environment: "{{ omit }}"
-        retries: "{{ omit }}"
-      - {fail: {msg: "{{ 'second' | upper }}"}, ignore_errors: "{{ omit }}", no_log: "{{ omit }}"}
-      """))
+                - ignore_errors: true
+                  block:
+                    - {fail: {msg: first}, ignore_errors: "{{ x | default(omit) }}"}
+                - command: "true"
+                  become: "{{ x | default(omit) }}"
+                  become_user: no-such-user
+                  become_method: "{{ omit }}"
+                  environment: "{{ omit }}"
+                  retries: "{{ omit }}"
+                - {fail: {msg: "{{ 'second' | upper }}"}, ignore_errors: "{{ omit }}", no_log: "{{ omit }}"}
+                """))
         .contains("SECOND", "changed=1", "ignored=1");
   }
 
@@ -236,9 +236,9 @@ class WholeProjectsTest {
     run(
         0,
         """
-    - {shell: sleep 2; touch DIR/delayed, async: 1, poll: 0}
-    - wait_for: {path: DIR/delayed, timeout: 60}
-    """
+        - {shell: sleep 2; touch DIR/delayed, async: 1, poll: 0}
+        - wait_for: {path: DIR/delayed, timeout: 60}
+        """
             .replace("DIR", project.path("")));
   }
 
@@ -247,9 +247,9 @@ class WholeProjectsTest {
     run(
         0,
         """
-    - {command: "false creates=/", async: 60, poll: 0, register: job}
-    - {async_status: {jid: "{{ job.ansible_job_id }}"}, register: status, until: status.finished}
-    """,
+        - {command: "false creates=/", async: 60, poll: 0, register: job}
+        - {async_status: {jid: "{{ job.ansible_job_id }}"}, register: status, until: status.finished}
+        """,
         "--check");
   }
 
@@ -260,10 +260,10 @@ class WholeProjectsTest {
             run(
                 0,
                 """
-    - setup:
-    - hostname: {name: localhost}
-    - debug: {msg: "is {{ ansible_hostname }} {{ ansible_facts.nodename }}"}
-    """,
+                - setup:
+                - hostname: {name: localhost}
+                - debug: {msg: "is {{ ansible_hostname }} {{ ansible_facts.nodename }}"}
+                """,
                 "--check"))
         .contains("is localhost localhost");
   }
@@ -275,16 +275,16 @@ class WholeProjectsTest {
         project.write(
             "site.yml",
             """
-    - hosts: all
-      gather_facts: false
-      handlers: [{name: outer, debug: {msg: inherited}}]
-      tasks:
-        - {command: "true", notify: "OMIT"}
-        - notify: outer
-          become: true
-          become_user: USER
-          block: [{command: "true", notify: "OMIT", become_user: "OMIT"}]
-    """
+            - hosts: all
+              gather_facts: false
+              handlers: [{name: outer, debug: {msg: inherited}}]
+              tasks:
+                - {command: "true", notify: "OMIT"}
+                - notify: outer
+                  become: true
+                  become_user: USER
+                  block: [{command: "true", notify: "OMIT", become_user: "OMIT"}]
+            """
                 .replace("OMIT", omitted)
                 .replace("USER", System.getProperty("user.name")));
 

@@ -25,9 +25,9 @@ class FullHeapTest {
       quoteCharacter = '`',
       textBlock =
           """
-      5; "v{{ item }}": "{{ (item | string) * 300000 }}"
-      3; all: "{{ all | default([]) + [(item | string) * 300000] }}"
-      """)
+          5; "v{{ item }}": "{{ (item | string) * 300000 }}"
+          3; all: "{{ all | default([]) + [(item | string) * 300000] }}"
+          """)
   void endsALoopWithOneMessageThatNamesItsTask(int status, String fact) throws Exception {
     assertCollectFails(
         status,

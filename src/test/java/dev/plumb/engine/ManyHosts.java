@@ -29,11 +29,10 @@ final class ManyHosts {
     @Override
     public List<Reply> send(List<Request> requests) {
       return requests.stream()
-          .map(
-              request ->
-                  new Reply(
-                      request.steps().stream().map(this::run).toList(),
-                      request.questions().stream().map(this::answer).toList()))
+          .map(request ->
+              new Reply(
+                  request.steps().stream().map(this::run).toList(),
+                  request.questions().stream().map(this::answer).toList()))
           .toList();
     }
 

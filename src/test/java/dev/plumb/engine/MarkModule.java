@@ -142,14 +142,13 @@ public abstract class MarkModule {
         Map<HostName, Spec> specs, Map<HostName, String> states, BiPredicate<Spec, String> isDue) {
       List<HostChange> changes = new ArrayList<>();
       Map<HostName, String> expected = new TreeMap<>(states);
-      states.forEach(
-          (host, found) -> {
-            Spec spec = Objects.requireNonNull(specs.get(host));
-            if (isDue.test(spec, found)) {
-              changes.add(new HostChange(host, change(spec, found)));
-              expected.put(host, spec.line());
-            }
-          });
+      states.forEach((host, found) -> {
+        Spec spec = Objects.requireNonNull(specs.get(host));
+        if (isDue.test(spec, found)) {
+          changes.add(new HostChange(host, change(spec, found)));
+          expected.put(host, spec.line());
+        }
+      });
       return changes.isEmpty()
           ? new ClusterPlan.InSync<>()
           : new ClusterPlan.Needed<>(changes, expected);

@@ -166,10 +166,9 @@ class RollingTest {
   void runsOnceAndSharesTheResultWithAllHosts() {
     run.host("a").expect(new Step.Run(Command.of("token")), Exec.Exited.of(0, "t0\n", ""));
     List.of("a", "b", "c", "d")
-        .forEach(
-            host ->
-                run.host(host)
-                    .expect(new Step.Run(Command.of("use", "t0")), Exec.Exited.of(0, "", "")));
+        .forEach(host ->
+            run.host(host)
+                .expect(new Step.Run(Command.of("use", "t0")), Exec.Exited.of(0, "", "")));
 
     run.apply(
         """

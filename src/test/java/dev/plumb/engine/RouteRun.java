@@ -203,9 +203,8 @@ final class RouteRun {
   /** Returns the results of a task and its items, by host. */
   List<TaskResult> results(String task) {
     return events.stream()
-        .flatMap(
-            event ->
-                event instanceof Event.TaskEnded ended ? Stream.of(ended.result()) : Stream.of())
+        .flatMap(event ->
+            event instanceof Event.TaskEnded ended ? Stream.of(ended.result()) : Stream.of())
         .filter(result -> result.task().equals(task))
         .sorted(Comparator.comparing(TaskResult::host))
         .toList();
@@ -222,11 +221,10 @@ final class RouteRun {
 
   List<String> warnings() {
     return events.stream()
-        .flatMap(
-            event ->
-                event instanceof Event.Warned(Diagnostic warning)
-                    ? Stream.of(warning.summary())
-                    : Stream.of())
+        .flatMap(event ->
+            event instanceof Event.Warned(Diagnostic warning)
+                ? Stream.of(warning.summary())
+                : Stream.of())
         .toList();
   }
 }

@@ -513,15 +513,14 @@ class RoutesTest {
   private static boolean writesMeet(RouteRun run, String keywords, long millis) {
     AtomicInteger begun = new AtomicInteger();
     CompletableFuture<Boolean> met = new CompletableFuture<>();
-    run.writing(
-        _ -> {
-          if (begun.incrementAndGet() == 1) {
-            met.completeOnTimeout(false, millis, TimeUnit.MILLISECONDS).join();
-          } else {
-            met.complete(true);
-          }
-          return true;
-        });
+    run.writing(_ -> {
+      if (begun.incrementAndGet() == 1) {
+        met.completeOnTimeout(false, millis, TimeUnit.MILLISECONDS).join();
+      } else {
+        met.complete(true);
+      }
+      return true;
+    });
     run.apply(keywords);
     return met.getNow(false);
   }
@@ -559,12 +558,11 @@ class RoutesTest {
     run.pattern = "a";
     assertThat(run.writing(_ -> succeeds).apply(file, keywords.formatted(0)).writes()).hasSize(2);
 
-    run.writing(
-        _ -> {
-          CompletableFuture.delayedExecutor(WINDOW_MILLIS, TimeUnit.MILLISECONDS)
-              .execute(run::interrupt);
-          return succeeds;
-        });
+    run.writing(_ -> {
+      CompletableFuture.delayedExecutor(WINDOW_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(run::interrupt);
+      return succeeds;
+    });
     run.apply(file, keywords.formatted(3600));
     assertThat(run.writes()).hasSize(1);
   }

@@ -43,9 +43,8 @@ class SharedRequestTest {
           request,
           List.of(),
           request.questions().stream()
-              .map(
-                  question ->
-                      question.equals(get("slow")) ? Duration.ofDays(1) : Duration.ofSeconds(1))
+              .map(question ->
+                  question.equals(get("slow")) ? Duration.ofDays(1) : Duration.ofSeconds(1))
               .toList());
       return List.of(
           new Reply(List.of(), Collections.nCopies(request.questions().size(), is("1"))));

@@ -101,9 +101,9 @@ class BadReleaseLabTest {
                 3,
                 "node0",
                 """
-        - copy: {dest: /etc/nginx/conf.d/files.conf, content: 'server { listen 81; return 301 /; }'}
-          notify: reload
-        """))
+                - copy: {dest: /etc/nginx/conf.d/files.conf, content: 'server { listen 81; return 301 /; }'}
+                  notify: reload
+                """))
         .contains("a redirect to the same address", "works again");
 
     assertThat(apply(0, "node0", link.formatted("other") + "- command: rm /srv/1/index.html"))

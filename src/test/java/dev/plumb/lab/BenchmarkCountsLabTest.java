@@ -99,11 +99,10 @@ class BenchmarkCountsLabTest {
   private static void assertAtMost(Counts found, Counts limit) {
     assertThat(found)
         .as("%s, and at most 5 %% more", limit)
-        .matches(
-            counts ->
-                isWithin(counts.roundTrips(), limit.roundTrips())
-                    && isWithin(counts.bytesSent(), limit.bytesSent())
-                    && isWithin(counts.processes(), limit.processes()));
+        .matches(counts ->
+            isWithin(counts.roundTrips(), limit.roundTrips())
+                && isWithin(counts.bytesSent(), limit.bytesSent())
+                && isWithin(counts.processes(), limit.processes()));
   }
 
   /** A count far below its limit is a broken measurement, or a limit to lower. */
@@ -122,12 +121,11 @@ class BenchmarkCountsLabTest {
 
     new Cli(
             TestEnvironments.of(out, out, false, Map.of(), folder, Optional.empty())
-                .withConnections(
-                    (target, _) -> {
-                      hosts.add(
-                          new ShellHost(target, connection, Timeouts.DEFAULT, new OutputMemory()));
-                      return hosts.getLast();
-                    }))
+                .withConnections((target, _) -> {
+                  hosts.add(
+                      new ShellHost(target, connection, Timeouts.DEFAULT, new OutputMemory()));
+                  return hosts.getLast();
+                }))
         .run("apply", site.toString(), "-i", inventory.toString());
 
     assertThat(printed.toString(StandardCharsets.UTF_8))

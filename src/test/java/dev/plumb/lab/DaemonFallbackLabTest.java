@@ -131,7 +131,8 @@ class DaemonFallbackLabTest {
         #!/bin/sh
         [ "$1" != -d ] || { rm "$0"; kill -KILL 0; }
         exec /bin/date "$@"
-        END""");
+        END\
+        """);
 
     assertThat(apply("{setting: ': second'}").endedWith(3).out())
         .contains("keep the files of sample.service")

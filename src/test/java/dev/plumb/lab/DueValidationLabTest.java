@@ -97,10 +97,10 @@ class DueValidationLabTest {
             apply(
                 0,
                 """
-    - {fail: {}, when: ansible_check_mode}
-    - copy: {dest: /etc/systemd/system/due.service, content: "[Service]\\nExecStart=/no/such\\n"}
-    - file: {path: /etc/systemd/system/due.service, state: absent}
-    """))
+                - {fail: {}, when: ansible_check_mode}
+                - copy: {dest: /etc/systemd/system/due.service, content: "[Service]\\nExecStart=/no/such\\n"}
+                - file: {path: /etc/systemd/system/due.service, state: absent}
+                """))
         .doesNotContain("Validations:");
   }
 
@@ -111,10 +111,10 @@ class DueValidationLabTest {
                 0,
                 COMMAND
                     + """
-    - copy: {dest: /etc/systemd/system/due.service, content: "[Service]\\nExecStart=/bin/sleep 983\\nExecReload=/no/such\\n"}
-    - copy: {dest: /etc/systemd/system/due@.service, content: "[Service]\\nExecStart=/srv/%i/run\\n"}
-    - systemd: {name: due, state: started, daemon_reload: true}
-    """))
+                    - copy: {dest: /etc/systemd/system/due.service, content: "[Service]\\nExecStart=/bin/sleep 983\\nExecReload=/no/such\\n"}
+                    - copy: {dest: /etc/systemd/system/due@.service, content: "[Service]\\nExecStart=/srv/%i/run\\n"}
+                    - systemd: {name: due, state: started, daemon_reload: true}
+                    """))
         .contains("the service has loaded its files and runs", "Validations: 2 not validated.");
   }
 
@@ -138,11 +138,11 @@ class DueValidationLabTest {
                 0,
                 site
                     + """
-  - {service: {name: nginx, state: reloaded}, ignore_errors: true}
-  - systemd: {name: nginx, state: reloaded, no_block: true}
-  - command: systemctl start nginx
-  - shell: cd /srv && touch due.conf && systemctl reload nginx
-  """))
+                    - {service: {name: nginx, state: reloaded}, ignore_errors: true}
+                    - systemd: {name: nginx, state: reloaded, no_block: true}
+                    - command: systemctl start nginx
+                    - shell: cd /srv && touch due.conf && systemctl reload nginx
+                    """))
         .contains("Validations: 1 passed.");
   }
 

@@ -158,14 +158,12 @@ final class GeneratedTasks {
   static String differences(
       String one, Map<String, Outcome> first, String other, Map<String, Outcome> second) {
     StringBuilder differences = new StringBuilder();
-    first.forEach(
-        (task, outcome) -> {
-          Outcome again = second.getOrDefault(task, new Outcome("not run", ""));
-          if (!outcome.status().equals(again.status())) {
-            differences.append(
-                "%s%n  %s: %s%n  %s: %s%n".formatted(task, one, outcome, other, again));
-          }
-        });
+    first.forEach((task, outcome) -> {
+      Outcome again = second.getOrDefault(task, new Outcome("not run", ""));
+      if (!outcome.status().equals(again.status())) {
+        differences.append("%s%n  %s: %s%n  %s: %s%n".formatted(task, one, outcome, other, again));
+      }
+    });
     return differences.toString();
   }
 

@@ -80,24 +80,20 @@ class GeneratedTasksLabTest {
     // Many failures only show when a task runs: a download, a validation.
     check
         .keySet()
-        .removeIf(
-            task ->
-                ALWAYS.matcher(task).find()
-                    || first.getOrDefault(task, NOT_RUN).status().equals("failed"));
+        .removeIf(task ->
+            ALWAYS.matcher(task).find()
+                || first.getOrDefault(task, NOT_RUN).status().equals("failed"));
     // Several tasks may name the same package or setting.
     check
         .values()
-        .removeIf(
-            outcome ->
-                outcome.message() != null
-                    && outcome.message().matches("(?s).*(earlier task|it depends on).*"));
+        .removeIf(outcome ->
+            outcome.message() != null
+                && outcome.message().matches("(?s).*(earlier task|it depends on).*"));
     assertThat(GeneratedTasks.differences("check", check, "apply", first)).isEmpty();
     second
         .entrySet()
-        .removeIf(
-            task ->
-                ALWAYS.matcher(task.getKey()).find()
-                    || !task.getValue().status().equals("changed"));
+        .removeIf(task ->
+            ALWAYS.matcher(task.getKey()).find() || !task.getValue().status().equals("changed"));
     assertThat(second).as("changes of the second run").isEmpty();
   }
 
@@ -120,10 +116,9 @@ class GeneratedTasksLabTest {
     // A failed task was not applied, and one that always acts is always pending.
     changed
         .keySet()
-        .removeIf(
-            task ->
-                applied.getOrDefault(task, NOT_RUN).status().equals("failed")
-                    || settled.getOrDefault(task, NOT_RUN).status().equals("changed"));
+        .removeIf(task ->
+            applied.getOrDefault(task, NOT_RUN).status().equals("failed")
+                || settled.getOrDefault(task, NOT_RUN).status().equals("changed"));
     changed.values().removeIf(outcome -> !outcome.status().equals("changed"));
     System.out.println(module + ": " + changed.size() + " tasks differ");
     changed

@@ -89,11 +89,11 @@ class HeldBackLabTest {
             folder,
             HOST,
             """
-        - group: {name: crew}
-        - user: {name: ann, create_home: false}
-        - user: {name: nobody, groups: [staff], append: true}
-        - {copy: {dest: '/mnt/${item}', content: x, mode: '0644'}, loop: [closed, unused]}
-        """)
+            - group: {name: crew}
+            - user: {name: ann, create_home: false}
+            - user: {name: nobody, groups: [staff], append: true}
+            - {copy: {dest: '/mnt/${item}', content: x, mode: '0644'}, loop: [closed, unused]}
+            """)
         .endedWith(0);
     LabHosts.output(HOST, "chmod 600 /mnt/closed");
     LabHosts.apply(folder, HOST, "- copy: {dest: /etc/till, content: x}").endedWith(0);
@@ -121,17 +121,17 @@ class HeldBackLabTest {
         Files.writeString(
             folder.resolve("play.yml"),
             """
-        - hosts: node2
-          vars: {plumb_exclusive: {groups: [crew], authorized_keys: [ann]}}
-          tasks:
-            - when: false
-              block:
-                - user: {name: ann, groups: [crew]}
-                - user: {name: bob, groups: 'staff,crew'}
-                - user: {name: eve, groups: [staff]}
-                - authorized_key: {user: ann, key: %1$sa}
-                - lineinfile: {path: /home/ann/.ssh/authorized_keys, line: %1$sb}
-        """
+            - hosts: node2
+              vars: {plumb_exclusive: {groups: [crew], authorized_keys: [ann]}}
+              tasks:
+                - when: false
+                  block:
+                    - user: {name: ann, groups: [crew]}
+                    - user: {name: bob, groups: 'staff,crew'}
+                    - user: {name: eve, groups: [staff]}
+                    - authorized_key: {user: ann, key: %1$sa}
+                    - lineinfile: {path: /home/ann/.ssh/authorized_keys, line: %1$sb}
+            """
                 .formatted(key));
 
     LabHosts.plumb("prune", play.toString(), "-y").endedWith(0);
@@ -156,13 +156,13 @@ class HeldBackLabTest {
     return Files.writeString(
             folder.resolve("play.yml"),
             """
-        - hosts: node2
-          tasks:
-        %s
-            - {copy: {dest: /mnt/good, content: x}, notify: restart}
-          handlers:
-            - {name: restart, command: systemctl restart till}
-        """
+            - hosts: node2
+              tasks:
+            %s
+                - {copy: {dest: /mnt/good, content: x}, notify: restart}
+              handlers:
+                - {name: restart, command: systemctl restart till}
+            """
                 .formatted(tasks.indent(4)))
         .toString();
   }
@@ -188,12 +188,12 @@ class HeldBackLabTest {
             "- command: touch /mnt/earlier\n"
                 + START_AND_COPY
                 + """
-        - {command: echo read, changed_when: false, check_mode: false, register: answer}
-        - copy: {dest: '/mnt/${answer.stdout}', content: x}
-        - command: {cmd: touch /mnt/again, creates: /mnt/earlier}
-        - command: {cmd: touch /mnt/again, removes: /mnt/gone}
-        - {command: touch /mnt/skipped, when: false}
-        """);
+                - {command: echo read, changed_when: false, check_mode: false, register: answer}
+                - copy: {dest: '/mnt/${answer.stdout}', content: x}
+                - command: {cmd: touch /mnt/again, creates: /mnt/earlier}
+                - command: {cmd: touch /mnt/again, removes: /mnt/gone}
+                - {command: touch /mnt/skipped, when: false}
+                """);
 
     assertThat(LabHosts.plumb("apply", play, "--safe").endedWith(0).out())
         .contains("postponed, because till.service is down");
@@ -206,11 +206,11 @@ class HeldBackLabTest {
     String play =
         repairAfter(
             """
-        - service: {name: till, state: started}
-        - file: {path: /mnt/gone, state: absent}
-        - shell: printf x >/mnt/good
-        - command: systemctl restart till
-        """);
+            - service: {name: till, state: started}
+            - file: {path: /mnt/gone, state: absent}
+            - shell: printf x >/mnt/good
+            - command: systemctl restart till
+            """);
 
     assertThat(LabHosts.plumb("apply", play, "--safe").endedWith(0).out())
         .contains("postponed, because till.service is down");
@@ -227,11 +227,11 @@ class HeldBackLabTest {
     String play =
         repairAfter(
             """
-        - postgresql_user: {name: ann}
-        - command: touch /mnt/before
-        - %s
-        - command: touch /mnt/after
-        """
+            - postgresql_user: {name: ann}
+            - command: touch /mnt/before
+            - %s
+            - command: touch /mnt/after
+            """
                 .formatted(copy));
 
     LabHosts.plumb("apply", play, "--safe").endedWith(3);
@@ -245,8 +245,8 @@ class HeldBackLabTest {
         repairAfter(
             START_AND_COPY
                 + """
-        - command: {cmd: touch /mnt/migrated, onlyif: systemctl is-active till}
-        """);
+                - command: {cmd: touch /mnt/migrated, onlyif: systemctl is-active till}
+                """);
 
     assertThat(LabHosts.plumb("apply", play, "--safe").endedWith(3).out())
         .contains("has yet to run. Apply again.");

@@ -166,10 +166,10 @@ class InterruptionsLabTest {
 
     private String begin(int moment) {
       return """
-          rm -rf /srv/cut /run/plumb/lock; mkdir /srv/cut; cd /srv/cut
-          { %s; } >/dev/null 2>&1
-          cd /; setsid perl /root/cut.pl %s %d %s </dev/null >/run/cut 2>&1 &
-          """
+      rm -rf /srv/cut /run/plumb/lock; mkdir /srv/cut; cd /srv/cut
+      { %s; } >/dev/null 2>&1
+      cd /; setsid perl /root/cut.pl %s %d %s </dev/null >/run/cut 2>&1 &
+      """
           .formatted(field("before", ":"), SIGNAL, moment, field("moments", "time"));
     }
 

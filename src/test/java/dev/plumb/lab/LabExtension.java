@@ -81,7 +81,7 @@ final class LabExtension implements BeforeAllCallback, BeforeEachCallback, Execu
   private static Lab lab(ExtensionContext context) {
     return context
         .getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(LabExtension.class))
-        .getOrComputeIfAbsent(Lab.class, _ -> new Lab(), Lab.class);
+        .computeIfAbsent(Lab.class, _ -> new Lab(), Lab.class);
   }
 
   /** The lab for the whole test run: made, and removed unless it was there before. */

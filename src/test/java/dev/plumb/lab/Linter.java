@@ -60,11 +60,10 @@ final class Linter {
         files
             .filter(file -> Files.isRegularFile(file) && !Files.isSymbolicLink(file))
             .filter(file -> !isBuilt(file))
-            .filter(
-                file ->
-                    file.toString().endsWith(extension)
-                        || (!isTemplate(file)
-                            && firstLine(file).matches("#!.*(" + interpreter + ").*")))
+            .filter(file ->
+                file.toString().endsWith(extension)
+                    || (!isTemplate(file)
+                        && firstLine(file).matches("#!.*(" + interpreter + ").*")))
             .sorted()
             .forEach(found::add);
       }

@@ -43,13 +43,13 @@ class NewLoginLabTest {
     Files.writeString(
         folder.resolve("rules"),
         """
-      *filter
-      :INPUT ACCEPT [0:0]
-      -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT
-      -A INPUT -p tcp --dport %d -j ACCEPT
-      -A INPUT -p tcp --syn -j REJECT --reject-with tcp-reset
-      COMMIT
-      """
+        *filter
+        :INPUT ACCEPT [0:0]
+        -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT
+        -A INPUT -p tcp --dport %d -j ACCEPT
+        -A INPUT -p tcp --syn -j REJECT --reject-with tcp-reset
+        COMMIT
+        """
             .formatted(port));
     Path site = Files.writeString(folder.resolve("site.yml"), FIREWALL);
     return LabHosts.plumb(

@@ -110,9 +110,9 @@ class OutagesLabTest {
       delimiter = '|',
       textBlock =
           """
-      copy: {dest: /run/db.env, content: hunter2}    | started with --token ********
-      command: {cmd: 'false', creates: /run/db.env} | Its log is hidden
-      """)
+          copy: {dest: /run/db.env, content: hunter2}    | started with --token ********
+          command: {cmd: 'false', creates: /run/db.env} | Its log is hidden
+          """)
   @Tag("gate")
   void keepsAFileWithNoLogThatIsInSyncOutOfTheLog(String task, String shown) {
     output(
@@ -177,9 +177,8 @@ class OutagesLabTest {
               watcher
                   .inputReader()
                   .lines()
-                  .takeWhile(
-                      line ->
-                          !line.contains("a repair has left") && !line.contains("2 hosts in sync"))
+                  .takeWhile(line ->
+                      !line.contains("a repair has left") && !line.contains("2 hosts in sync"))
                   .toList())
           .contains("Error: Service went down");
       assertThat(output("node1", "cat /run/shop.conf; rm /run/shop.conf")).isEqualTo("edited");

@@ -117,18 +117,17 @@ class PlansApplyLabTest {
                 .distinct())
         .as("the effects of %s", given)
         .containsExactlyInAnyOrderElementsOf(given.effects());
-    made.forEach(
-        (task, effects) -> {
-          List<HostEffect> inPlan = foreseen.getOrDefault(task, List.of());
-          if ("changed".equals(planned.get(task))) {
-            assertThat(inPlan).as(planning.out()).isEqualTo(effects);
-          } else {
-            // The plan of an unknown task may not know the names.
-            assertThat(inPlan.stream().map(HostEffect::kind))
-                .as(planning.out())
-                .containsAll(effects.stream().map(HostEffect::kind).toList());
-          }
-        });
+    made.forEach((task, effects) -> {
+      List<HostEffect> inPlan = foreseen.getOrDefault(task, List.of());
+      if ("changed".equals(planned.get(task))) {
+        assertThat(inPlan).as(planning.out()).isEqualTo(effects);
+      } else {
+        // The plan of an unknown task may not know the names.
+        assertThat(inPlan.stream().map(HostEffect::kind))
+            .as(planning.out())
+            .containsAll(effects.stream().map(HostEffect::kind).toList());
+      }
+    });
     Ran plain = onPlaybook(given, "apply", "node1").endedWith(0);
     Map<String, String> ofTwin = statuses();
 

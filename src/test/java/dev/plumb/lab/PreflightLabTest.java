@@ -54,7 +54,8 @@ class PreflightLabTest {
         """
         iptables -t raw -F; iptables -t mangle -F; iptables -t mangle -X; iptables -F
         ip link delete private; ip address flush dev host0 label host0:p
-        rm -rf /etc/docker /etc/systemd/system/docker.service.d /etc/apt/apt.conf.d/99proxy /root/.docker""");
+        rm -rf /etc/docker /etc/systemd/system/docker.service.d /etc/apt/apt.conf.d/99proxy /root/.docker\
+        """);
   }
 
   @AfterAll
@@ -90,7 +91,8 @@ class PreflightLabTest {
         "node2",
         """
         ip address flush dev host0 label host0:p && ip link add private type veth peer name nowhere &&
-        ip link set nowhere up && ip link set private up && ip address add 10.0.0.3/24 dev private""");
+        ip link set nowhere up && ip link set private up && ip address add 10.0.0.3/24 dev private\
+        """);
 
     assertThat(stops(SWARM, privateAddresses()))
         .allMatch(line -> line.contains("node2") && line.contains("TCP ports 2377, 7946, 22000"))
@@ -233,7 +235,8 @@ class PreflightLabTest {
         """
         echo 'Acquire::http::Proxy "%s";' >/etc/apt/apt.conf.d/99proxy
         mkdir /etc/systemd/system/docker.service.d
-        printf '[Service]\\nEnvironment="HTTP_PROXY=%1$s" "NO_PROXY=localhost"\\n' >/etc/systemd/system/docker.service.d/proxy.conf"""
+        printf '[Service]\\nEnvironment="HTTP_PROXY=%1$s" "NO_PROXY=localhost"\\n' >/etc/systemd/system/docker.service.d/proxy.conf\
+        """
             .formatted(proxy.url()));
 
     passes(SWARM, "http_proxy_registry: " + proxy.url() + "/npm/", "jupyter_from: debian");

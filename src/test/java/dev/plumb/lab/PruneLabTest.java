@@ -42,10 +42,10 @@ class PruneLabTest {
 
   private static String server(String name, String program) {
     return """
-        tasks:
-          - {name: unit, copy: {dest: /etc/systemd/system/%1$s.service, content: "[Service]\\nExecStart=%2$s\\n[Install]\\nWantedBy=multi-user.target\\n"}}
-          - {name: service, systemd: {name: %1$s, state: started, enabled: true, daemon_reload: true}}
-        """
+    tasks:
+      - {name: unit, copy: {dest: /etc/systemd/system/%1$s.service, content: "[Service]\\nExecStart=%2$s\\n[Install]\\nWantedBy=multi-user.target\\n"}}
+      - {name: service, systemd: {name: %1$s, state: started, enabled: true, daemon_reload: true}}
+    """
         .formatted(name, program);
   }
 

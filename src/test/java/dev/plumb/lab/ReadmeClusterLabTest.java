@@ -96,7 +96,8 @@ class ReadmeClusterLabTest {
         """
         docker network create -o com.docker.network.bridge.name=app0 app &&
           docker run -d --name published --network app -p 8080:22 -p 80:22 -p 2375:22 ssh &&
-          timeout 120 sh -c 'until docker logs published 2>&1 | grep -q listening; do sleep 0.2; done'""");
+          timeout 120 sh -c 'until docker logs published 2>&1 | grep -q listening; do sleep 0.2; done'\
+        """);
     try {
       assertThat(openPorts("node2")).containsExactly("tcp/22", "tcp/80", "tcp/8080", "tcp/8888");
       filter("{firewall_http_only: true}");
@@ -122,7 +123,8 @@ class ReadmeClusterLabTest {
         "node2",
         """
         mkdir %1$s && printf '[Socket]\\nListenStream=4243\\n' >%1$s/remote.conf && systemctl daemon-reload
-        systemd-run -q --unit=api --socket-property=ListenStream={2375,4243} sleep 1d"""
+        systemd-run -q --unit=api --socket-property=ListenStream={2375,4243} sleep 1d\
+        """
             .formatted(dropIns));
     try {
       assertThat(openPorts("node2")).containsExactly("tcp/22", "tcp/4243", "tcp/8888");
@@ -221,7 +223,8 @@ class ReadmeClusterLabTest {
         "node0",
         """
         cd /etc/etcd/tls && curl -fsS --noproxy '*' --cacert ca.crt --cert client.crt --key client.key \\
-          https://127.0.0.1:2379/v2/keys/calico/v1/ipam/v4/pool/192.0.2.0-24""");
+          https://127.0.0.1:2379/v2/keys/calico/v1/ipam/v4/pool/192.0.2.0-24\
+        """);
     List.of("node0", "node1", "node2").forEach(this::servesTheNotebookThroughEachProxy);
   }
 

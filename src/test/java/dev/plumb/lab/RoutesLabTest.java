@@ -306,11 +306,11 @@ class RoutesLabTest {
   /** Returns a block with some keywords that gives sshd a setting. */
   private static String sshd(String setting, String keywords) {
     return """
-        tasks:
-          - {become: true, %s, block: [
-              {copy: {dest: %s, content: "%s\\n", mode: "0644"}},
-              {service: {name: ssh, state: reloaded}}]}
-        """
+    tasks:
+      - {become: true, %s, block: [
+          {copy: {dest: %s, content: "%s\\n", mode: "0644"}},
+          {service: {name: ssh, state: reloaded}}]}
+    """
         .formatted(keywords, SSHD, setting);
   }
 

@@ -64,11 +64,10 @@ class SameAsAnsibleLabTest {
   void endsInTheSameState(String module, @TempDir Path folder) throws IOException {
     Stream.of(PLUMB, ANSIBLE)
         .parallel()
-        .forEach(
-            host -> {
-              GeneratedTasks.prepare(host);
-              GeneratedTasks.prepare(host, module);
-            });
+        .forEach(host -> {
+          GeneratedTasks.prepare(host);
+          GeneratedTasks.prepare(host, module);
+        });
     GeneratedTasks.linkFiles(folder);
     Random random = new Random(module.hashCode() + SEED);
     String results = GeneratedTasks.results(module);

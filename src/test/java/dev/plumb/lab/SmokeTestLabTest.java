@@ -32,14 +32,14 @@ class SmokeTestLabTest {
   void leavesTheReleaseRunningThatTheTableAsksFor(String change, String test, int port) {
     String tasks =
         """
-      - name: unit
-        copy:
-          dest: /run/systemd/system/smoke.service
-          content: "[Service]\\nExecStart=systemd-socket-activate --accept --listen=${port} true\\n"
-      - %s
-      - {name: restart, systemd: {name: smoke, state: restarted, daemon_reload: true}}
-      - %s
-      """
+        - name: unit
+          copy:
+            dest: /run/systemd/system/smoke.service
+            content: "[Service]\\nExecStart=systemd-socket-activate --accept --listen=${port} true\\n"
+        - %s
+        - {name: restart, systemd: {name: smoke, state: restarted, daemon_reload: true}}
+        - %s
+        """
             .formatted(change, test.replace("NODE1", LabHosts.address("node1")));
     LabHosts.output(
         "node1", "systemd-run -G -u third systemd-socket-activate --accept --listen=8483 true");

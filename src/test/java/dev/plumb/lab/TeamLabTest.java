@@ -114,13 +114,13 @@ class TeamLabTest {
         Files.writeString(
                 folder.resolve("retried.yml"),
                 """
-        - hosts: node1,node2
-          serial: 1
-          tasks:
-            - {copy: {dest: /run/team-release, content: "${release}"}, notify: reload}
-            - {command: "${gate}", changed_when: false}
-          handlers: [{name: reload, service: {name: ssh, state: reloaded}}]
-        """)
+                - hosts: node1,node2
+                  serial: 1
+                  tasks:
+                    - {copy: {dest: /run/team-release, content: "${release}"}, notify: reload}
+                    - {command: "${gate}", changed_when: false}
+                  handlers: [{name: reload, service: {name: ssh, state: reloaded}}]
+                """)
             .toString();
     LabHosts.plumb("apply", site, "-e", "release=a gate=true").endedWith(0);
     LabHosts.plumb("apply", site, "-e", "release=b gate=false", "--keep-undo", "2").endedWith(3);
@@ -166,24 +166,24 @@ class TeamLabTest {
         Files.writeString(
                 folder.resolve("site.yml"),
                 """
-        - hosts: %s
-          become: true
-          vars:
-            ansible_user: deploy
-            plumb_exclusive:
-              directories: [/etc/sudoers.d]
-              groups: [team]
-              authorized_keys: [deploy]
-              crontabs: [daemon]
-              accounts: true
-              except: [admin]
-          tasks:
-            - group: {name: team}
-            - cron: {name: declared, user: daemon, job: /bin/true}
-            - blockinfile: {path: /home/deploy/.ssh/authorized_keys, block: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 ann}
-            - {command: 'true', register: ran, changed_when: false, check_mode: false}
-            - {file: {path: /home/deploy/.ssh/authorized_keys, mode: '0600'}, when: ran.changed}
-        """
+                - hosts: %s
+                  become: true
+                  vars:
+                    ansible_user: deploy
+                    plumb_exclusive:
+                      directories: [/etc/sudoers.d]
+                      groups: [team]
+                      authorized_keys: [deploy]
+                      crontabs: [daemon]
+                      accounts: true
+                      except: [admin]
+                  tasks:
+                    - group: {name: team}
+                    - cron: {name: declared, user: daemon, job: /bin/true}
+                    - blockinfile: {path: /home/deploy/.ssh/authorized_keys, block: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 ann}
+                    - {command: 'true', register: ran, changed_when: false, check_mode: false}
+                    - {file: {path: /home/deploy/.ssh/authorized_keys, mode: '0600'}, when: ran.changed}
+                """
                     .formatted(HOST))
             .toString();
     assertThat(LabHosts.plumb("apply", site).endedWith(0).out()).doesNotContain("undeclared");

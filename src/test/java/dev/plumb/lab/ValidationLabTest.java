@@ -55,9 +55,9 @@ class ValidationLabTest {
     String tasks =
         BAD_SSHD
             + """
-    - sudoers: {name: view, user: deploy, commands: [ls]}
-    - copy: {dest: /etc/systemd/system/view.service, content: "[Service]\\nExecStart=/bin/true\\nRestart=never\\n"}
-    """;
+            - sudoers: {name: view, user: deploy, commands: [ls]}
+            - copy: {dest: /etc/systemd/system/view.service, content: "[Service]\\nExecStart=/bin/true\\nRestart=never\\n"}
+            """;
     Path report = folder.resolve("report.json");
     assertThat(check(2, tasks, "--no-validate", "--keep-runs=0", "--report", "json=" + report))
         .contains("Validations: 4 skipped (see --validate).");
@@ -81,12 +81,12 @@ class ValidationLabTest {
             check(
                 2,
                 """
-    - file: {path: /srv/view/gone, state: absent}
-    - file: {path: /srv/view/program, mode: '0755'}
-    - file: {path: /srv/view/dir, state: directory, owner: deploy, mode: '0700'}
-    - file: {path: /srv/view/link, src: lines, state: link}
-    - {lineinfile: {path: /srv/view/lines, line: "${item}"}, loop: [two, "it's \\\\c ä"]}
-    """
+                - file: {path: /srv/view/gone, state: absent}
+                - file: {path: /srv/view/program, mode: '0755'}
+                - file: {path: /srv/view/dir, state: directory, owner: deploy, mode: '0700'}
+                - file: {path: /srv/view/link, src: lines, state: link}
+                - {lineinfile: {path: /srv/view/lines, line: "${item}"}, loop: [two, "it's \\\\c ä"]}
+                """
                     + validated(
                         "cd /srv/view; test ! -e gone -a -x program -a ! -e later -a $(stat -c %U%a dir) = deploy700 -a $(wc -c <link) = 19 && grep -qx new $0")
                     + "- copy: {dest: /srv/view/later, content: x}"))
@@ -169,10 +169,10 @@ class ValidationLabTest {
                     + unit("ExecStart=/no/such\\nRestart=never")
                     + validated("echo wrong; false")
                     + """
-    - copy: {dest: /srv/view/other, content: x, validate: grep -q y %s}
-    - copy: {dest: /etc/sudoers.d/view, content: "deploy ALL /no/such\\n"}
-    - copy: {dest: /etc/cron.d/view, content: "@daily nemo true\\n61 * * * * root true\\n"}
-    """))
+                    - copy: {dest: /srv/view/other, content: x, validate: grep -q y %s}
+                    - copy: {dest: /etc/sudoers.d/view, content: "deploy ALL /no/such\\n"}
+                    - copy: {dest: /etc/cron.d/view, content: "@daily nemo true\\n61 * * * * root true\\n"}
+                    """))
         .contains("Validations: 6 failed.");
   }
 
@@ -183,14 +183,14 @@ class ValidationLabTest {
                 3,
                 unit("ExecStart=/no/such")
                     + """
-    - user: {name: viewer}
-    - copy: {dest: /etc/cron.d/view, content: "@daily nemo true\\n"}
-    - systemd: {daemon_reload: true}
-    - command: systemctl daemon-reload
-    - {command: sshd -t, changed_when: false}
-    - {command: visudo -c, changed_when: false}
-    - service: {name: cron, state: stopped}
-    """))
+                    - user: {name: viewer}
+                    - copy: {dest: /etc/cron.d/view, content: "@daily nemo true\\n"}
+                    - systemd: {daemon_reload: true}
+                    - command: systemctl daemon-reload
+                    - {command: sshd -t, changed_when: false}
+                    - {command: visudo -c, changed_when: false}
+                    - service: {name: cron, state: stopped}
+                    """))
         .contains("Validations: 2 failed.");
     // The unit needs its program before it can make anything.
     check(3, unit("ExecStart=/no/such") + "- service: {name: view, enabled: true, state: started}");
@@ -259,11 +259,11 @@ class ValidationLabTest {
   void agreesWithCronWithAndWithoutItsProgram() {
     String tasks =
         """
-    - copy: {dest: /etc/cron.d/view-name, content: "0 4 * * monday root true\\n"}
-    - copy: {dest: /etc/cron.d/view-dash, content: "-0 4 * * * root true\\n"}
-    - copy: {dest: /etc/cron.d/view-hash, content: "0 4 * * 1#2 root true\\n"}
-    - copy: {dest: /etc/cron.d/view-comment, content: "0 4 * * mon root true\\n# end"}
-    """;
+        - copy: {dest: /etc/cron.d/view-name, content: "0 4 * * monday root true\\n"}
+        - copy: {dest: /etc/cron.d/view-dash, content: "-0 4 * * * root true\\n"}
+        - copy: {dest: /etc/cron.d/view-hash, content: "0 4 * * 1#2 root true\\n"}
+        - copy: {dest: /etc/cron.d/view-comment, content: "0 4 * * mon root true\\n# end"}
+        """;
     assertThat(check(3, tasks))
         .contains("view-name:1: bad day-of-week", "view-dash:1: bad minute", "2 passed, 2 failed");
     assertThat(check(3, "- file: {path: /usr/bin/crontab, state: absent}\n" + tasks))
@@ -276,16 +276,16 @@ class ValidationLabTest {
         Files.writeString(
             folder.resolve("restart.yml"),
             """
-   - hosts: node2
-     tasks:
-       - {copy: {dest: /etc/default/cron, content: x}, notify: restart}
-       - {copy: {dest: /srv/view/checked, content: x, validate: cat %s}, notify: restart}
-       - {copy: {dest: /srv/view/registered, content: x}, register: settings}
-       - {command: systemctl reload ssh, when: settings.changed}
-       - copy: {dest: /srv/view/other, content: x}
-     handlers:
-       - {name: restart, service: {name: cron, state: restarted}}
-   """);
+            - hosts: node2
+              tasks:
+                - {copy: {dest: /etc/default/cron, content: x}, notify: restart}
+                - {copy: {dest: /srv/view/checked, content: x, validate: cat %s}, notify: restart}
+                - {copy: {dest: /srv/view/registered, content: x}, register: settings}
+                - {command: systemctl reload ssh, when: settings.changed}
+                - copy: {dest: /srv/view/other, content: x}
+              handlers:
+                - {name: restart, service: {name: cron, state: restarted}}
+            """);
     assertThat(
             LabHosts.plumb("check", play.toString(), "--validate", "--format", "markdown")
                 .endedWith(2)
@@ -307,9 +307,9 @@ class ValidationLabTest {
               check(
                   3,
                   """
-   - copy: {dest: /etc/ssh/sshd_config.d/team.conf, content: "PasswordAuthentication no\\n"}
-   - copy: {dest: /etc/cron.d/view, content: "0 3 * * * /bin/backup now\\n61 * * * * root true\\n@daily root date +%F\\n5/10 * * * * root true\\n@daily root true"}
-   """))
+                  - copy: {dest: /etc/ssh/sshd_config.d/team.conf, content: "PasswordAuthentication no\\n"}
+                  - copy: {dest: /etc/cron.d/view, content: "0 3 * * * /bin/backup now\\n61 * * * * root true\\n@daily root date +%F\\n5/10 * * * * root true\\n@daily root true"}
+                  """))
           .contains(
               "\"PasswordAuthentication no\" has no effect",
               "50-view.conf",
@@ -322,10 +322,10 @@ class ValidationLabTest {
               check(
                   2,
                   """
-   - lineinfile: {path: /etc/ssh/sshd_config, line: MaxAuthTries 4}
-   - copy: {dest: /etc/ssh/sshd_config.d/10-team.conf, content: "PasswordAuthentication no\\nX11Forwarding no\\nAcceptEnv TZ\\nMatch User deploy\\n X11Forwarding yes\\n"}
-   - copy: {dest: /etc/cron.d/view, content: "MAILTO = ops\\n# no job\\n\\n*/5 1-3,07 * Jan mon-fri root echo $(date +\\\\%F) % input\\n"}
-   """))
+                  - lineinfile: {path: /etc/ssh/sshd_config, line: MaxAuthTries 4}
+                  - copy: {dest: /etc/ssh/sshd_config.d/10-team.conf, content: "PasswordAuthentication no\\nX11Forwarding no\\nAcceptEnv TZ\\nMatch User deploy\\n X11Forwarding yes\\n"}
+                  - copy: {dest: /etc/cron.d/view, content: "MAILTO = ops\\n# no job\\n\\n*/5 1-3,07 * Jan mon-fri root echo $(date +\\\\%F) % input\\n"}
+                  """))
           .contains("Validations: 2 passed.");
     } finally {
       output(HOST, "rm /etc/ssh/sshd_config.d/50-view.conf");
@@ -354,9 +354,9 @@ class ValidationLabTest {
     output(HOST, "touch /var/log/auth.log");
     String tasks =
         """
- - copy: {dest: /etc/logrotate.d/view, content: "/var/log/%s {\\n daily\\n}\\n"}
- - copy: {dest: /etc/fail2ban/jail.d/view.conf, content: "[nginx-http-auth]\\nenabled = true\\nlogpath = /var/log/%s\\n"}
- """;
+        - copy: {dest: /etc/logrotate.d/view, content: "/var/log/%s {\\n daily\\n}\\n"}
+        - copy: {dest: /etc/fail2ban/jail.d/view.conf, content: "[nginx-http-auth]\\nenabled = true\\nlogpath = /var/log/%s\\n"}
+        """;
     assertThat(check(2, tasks.formatted("view.log", "dpkg.log")))
         .contains("Validations: 2 passed.");
     assertThat(check(3, tasks.formatted("dpkg.log", "view.log")))
@@ -374,14 +374,14 @@ class ValidationLabTest {
         Files.writeString(
             folder.resolve("repair.yml"),
             """
-   - hosts: node2
-     tasks:
-       - service: {name: view, state: started}
-       - file: {path: /srv/view/data, state: absent}
-       - {copy: {dest: "/srv/view/${file}", content: x}, notify: restart}
-     handlers:
-       - {name: restart, service: {name: view, state: restarted}}
-   """);
+            - hosts: node2
+              tasks:
+                - service: {name: view, state: started}
+                - file: {path: /srv/view/data, state: absent}
+                - {copy: {dest: "/srv/view/${file}", content: x}, notify: restart}
+              handlers:
+                - {name: restart, service: {name: view, state: restarted}}
+            """);
     Path move =
         Files.writeString(
             folder.resolve("move.yml"),
@@ -411,13 +411,13 @@ class ValidationLabTest {
             check(
                 3,
                 """
-    - copy: {dest: /etc/systemd/system/view.service, content: "[Service]\\nExecStart=/bin/true\\nEnvironmentFile=view.env\\n"}
-    - copy: {dest: /etc/sudoers.d/view, content: "deploy ALL=RESTART\\n"}
-    - copy: {dest: /etc/sudoers.d/john.doe, content: wrong}
-    - copy: {dest: /etc/ssh/sshd_config.d/view, content: wrong}
-    - file: {path: /etc/postgresql/15/view, state: directory}
-    - copy: {dest: /etc/postgresql/15/view/pg_hba.conf, content: wrong}
-    """))
+                - copy: {dest: /etc/systemd/system/view.service, content: "[Service]\\nExecStart=/bin/true\\nEnvironmentFile=view.env\\n"}
+                - copy: {dest: /etc/sudoers.d/view, content: "deploy ALL=RESTART\\n"}
+                - copy: {dest: /etc/sudoers.d/john.doe, content: wrong}
+                - copy: {dest: /etc/ssh/sshd_config.d/view, content: wrong}
+                - file: {path: /etc/postgresql/15/view, state: directory}
+                - copy: {dest: /etc/postgresql/15/view/pg_hba.conf, content: wrong}
+                """))
         .contains(
             "path is not absolute",
             "referenced but not defined",
@@ -447,10 +447,10 @@ class ValidationLabTest {
             check(
                 2,
                 """
-    - copy: {dest: /srv/view/file, content: future}
-    - {command: cat /srv/view/file, register: read, %s}
-    - debug: {msg: "the ${read.stdout}"}
-    """
+                - copy: {dest: /srv/view/file, content: future}
+                - {command: cat /srv/view/file, register: read, %s}
+                - debug: {msg: "the ${read.stdout}"}
+                """
                     .formatted(QUERY)))
         .contains("the future", "unknown=0");
   }
@@ -479,15 +479,15 @@ class ValidationLabTest {
     Files.writeString(folder.resolve("unit"), "[Service]\nExecStart=/bin/sleep 985\n");
     String tasks =
         """
-    - group: {name: viewers}
-    - user: {name: viewer, groups: [viewers]}
-    - authorized_key: {user: viewer, key: ssh-ed25519 AAAA eve@laptop}
-    - copy: {dest: /etc/systemd/system/view.service, src: unit}
-    - service: {name: view, state: started, enabled: true}
-    - openssl_privatekey: {path: /srv/view/key, size: 2048}
-    - openssl_csr: {path: /srv/view/csr, privatekey_path: /srv/view/key, common_name: a}
-    - x509_certificate: {path: /srv/view/crt, csr_path: /srv/view/csr, privatekey_path: /srv/view/key, provider: selfsigned}
-    """;
+        - group: {name: viewers}
+        - user: {name: viewer, groups: [viewers]}
+        - authorized_key: {user: viewer, key: ssh-ed25519 AAAA eve@laptop}
+        - copy: {dest: /etc/systemd/system/view.service, src: unit}
+        - service: {name: view, state: started, enabled: true}
+        - openssl_privatekey: {path: /srv/view/key, size: 2048}
+        - openssl_csr: {path: /srv/view/csr, privatekey_path: /srv/view/key, common_name: a}
+        - x509_certificate: {path: /srv/view/crt, csr_path: /srv/view/csr, privatekey_path: /srv/view/key, provider: selfsigned}
+        """;
     assertThat(check(2, tasks, "--report", "markdown=" + folder.resolve("report")))
         .contains("changed=8 unknown=0");
     assertThat(Files.readString(folder.resolve("report")))
@@ -518,10 +518,10 @@ class ValidationLabTest {
     output(HOST, "head -c 200M /dev/zero >/var/log/nginx/access.log");
     String tasks =
         """
-  - copy: {dest: /etc/nginx/conf.d/view.conf, content: "%1$s wrong;\\n"}
-  - copy: {dest: /etc/apache2/conf-enabled/view.conf, content: "%1$s wrong\\n"}
-  - lineinfile: {path: /etc/haproxy/haproxy.cfg, line: "%1$s wrong"}
-  """;
+        - copy: {dest: /etc/nginx/conf.d/view.conf, content: "%1$s wrong;\\n"}
+        - copy: {dest: /etc/apache2/conf-enabled/view.conf, content: "%1$s wrong\\n"}
+        - lineinfile: {path: /etc/haproxy/haproxy.cfg, line: "%1$s wrong"}
+        """;
     assertThat(check(2, tasks.formatted("#"))).contains("Validations: 3 passed.");
     assertThat(check(3, tasks.formatted("very"))).contains("Validations: 3 failed.");
     output(HOST, "mkdir /etc/haproxy/conf.d; echo backend view >/etc/haproxy/conf.d/view.cfg");

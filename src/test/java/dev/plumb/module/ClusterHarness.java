@@ -227,9 +227,8 @@ public final class ClusterHarness<S extends Record, T> {
             String.join(
                 "\n",
                 changes.stream()
-                    .map(
-                        one ->
-                            one.host() + ": " + ModuleHarness.Planned.show(List.of(one.change())))
+                    .map(one ->
+                        one.host() + ": " + ModuleHarness.Planned.show(List.of(one.change())))
                     .toList());
         case ClusterPlan.Waiting<?>(HostName host, Step.Await until, Diagnostic _) ->
             host + ": " + until;

@@ -74,19 +74,18 @@ public final class Edits {
     assertThat(members(entry, "edits")).isNotEmpty();
     List<String> lines = new ArrayList<>();
     members(entry, "edits")
-        .forEach(
-            (title, given) -> {
-              List<Value> pair = ((Value.Items) given).list();
-              Map<String, Value> task = new LinkedHashMap<>(members(entry, "task"));
-              pair.stream().skip(2).forEach(more -> task.putAll(members(more)));
-              S one = spec(module, task, title, pair.get(0));
-              S two = spec(module, task, title, pair.get(1));
-              verdict(module, fresh, title, one, two).ifPresent(lines::add);
-              if (pair.get(0) instanceof Value.Bool
-                  && !names(entry, "unnamed").contains(argument(title))) {
-                verdict(module, fresh, title + " back", two, one).ifPresent(lines::add);
-              }
-            });
+        .forEach((title, given) -> {
+          List<Value> pair = ((Value.Items) given).list();
+          Map<String, Value> task = new LinkedHashMap<>(members(entry, "task"));
+          pair.stream().skip(2).forEach(more -> task.putAll(members(more)));
+          S one = spec(module, task, title, pair.get(0));
+          S two = spec(module, task, title, pair.get(1));
+          verdict(module, fresh, title, one, two).ifPresent(lines::add);
+          if (pair.get(0) instanceof Value.Bool
+              && !names(entry, "unnamed").contains(argument(title))) {
+            verdict(module, fresh, title + " back", two, one).ifPresent(lines::add);
+          }
+        });
     return lines;
   }
 

@@ -28,32 +28,26 @@ class EditsTest {
 
   @Test
   void hasAPairOrAReasonForEachArgument() {
-    modules.forEach(
-        (name, entry) -> {
-          Set<String> covered = new TreeSet<>();
-          members(members(entry), "edits")
-              .keySet()
-              .forEach(key -> covered.add(Edits.argument(key)));
-          members(file, "reasons")
-              .keySet()
-              .forEach(key -> covered.addAll(names(members(entry), key)));
+    modules.forEach((name, entry) -> {
+      Set<String> covered = new TreeSet<>();
+      members(members(entry), "edits").keySet().forEach(key -> covered.add(Edits.argument(key)));
+      members(file, "reasons").keySet().forEach(key -> covered.addAll(names(members(entry), key)));
 
-          assertThat(covered)
-              .as("the arguments of %s in edits.yml", name)
-              .containsExactlyInAnyOrderElementsOf(
-                  arguments(name).stream().map(Argument::name).toList());
-        });
+      assertThat(covered)
+          .as("the arguments of %s in edits.yml", name)
+          .containsExactlyInAnyOrderElementsOf(
+              arguments(name).stream().map(Argument::name).toList());
+    });
   }
 
   @Test
   void statesInItsDescriptionThatAnArgumentActsOnlyAtCreation() {
-    modules.forEach(
-        (name, entry) ->
-            assertThat(arguments(name))
-                .as("the arguments of %s that act only at creation", name)
-                .filteredOn(argument -> argument.doc().contains("edit gets a warning"))
-                .map(Argument::name)
-                .containsExactlyInAnyOrderElementsOf(names(members(entry), "at creation")));
+    modules.forEach((name, entry) ->
+        assertThat(arguments(name))
+            .as("the arguments of %s that act only at creation", name)
+            .filteredOn(argument -> argument.doc().contains("edit gets a warning"))
+            .map(Argument::name)
+            .containsExactlyInAnyOrderElementsOf(names(members(entry), "at creation")));
   }
 
   @Test
@@ -64,14 +58,11 @@ class EditsTest {
           .lines()
           .skip(1)
           .map(line -> line.split("\t", -1))
-          .forEach(
-              row ->
-                  registry
-                      .find(row[1].replaceFirst(".*\\.", ""))
-                      .ifPresent(
-                          found ->
-                              uses.merge(
-                                  found.module().name(), Integer.valueOf(row[5]), Integer::sum)));
+          .forEach(row ->
+              registry
+                  .find(row[1].replaceFirst(".*\\.", ""))
+                  .ifPresent(found ->
+                      uses.merge(found.module().name(), Integer.valueOf(row[5]), Integer::sum)));
     }
 
     assertThat(listed())

@@ -143,10 +143,9 @@ class ModuleHarnessTest {
 
   @Test
   void findsWhatAProgramChangesOutsideTheFootprint(@TempDir Path directory) {
-    assertThatThrownBy(
-            () ->
-                LocalModuleRunner.in(directory)
-                    .apply(ModuleHarness.of(new Untidy(true)), "target: " + directory + "/a"))
+    assertThatThrownBy(() ->
+            LocalModuleRunner.in(directory)
+                .apply(ModuleHarness.of(new Untidy(true)), "target: " + directory + "/a"))
         .hasMessageStartingWith("The steps change " + directory + "/a.other, but");
   }
 }

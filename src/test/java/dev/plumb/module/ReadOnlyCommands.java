@@ -137,12 +137,11 @@ final class ReadOnlyCommands {
           Map.entry(
               "docker",
               first("info", "inspect", "version", "ps", "images", "network", "volume")
-                  .or(
-                      args ->
-                          String.join(" ", args)
-                              .matches(
-                                  "(node (ls|inspect)|context inspect|\\$kind ls|swarm join-token --quiet \\$role$|"
-                                      + "compose (version|(\"\\$@\" )?(config|ps|images)))\\b.*"))));
+                  .or(args ->
+                      String.join(" ", args)
+                          .matches(
+                              "(node (ls|inspect)|context inspect|\\$kind ls|swarm join-token --quiet \\$role$|"
+                                  + "compose (version|(\"\\$@\" )?(config|ps|images)))\\b.*"))));
 
   /** Words of the shell itself that change nothing beyond the shell. */
   private static final Set<String> BUILTINS =
@@ -238,10 +237,9 @@ final class ReadOnlyCommands {
     return Stream.of(
             plain.replaceAll("[0-9]?[<>]&[0-9-]", "").split("\\$\\(|`|;|\\n|\\|\\||&&|\\||&|\\)"))
         .map(part -> Stream.of(part.strip().split("\\s+")).filter(word -> !word.isEmpty()))
-        .map(
-            part ->
-                part.dropWhile(word -> OPENERS.contains(word) || word.matches("[A-Za-z_]\\w*=.*"))
-                    .toList())
+        .map(part ->
+            part.dropWhile(word -> OPENERS.contains(word) || word.matches("[A-Za-z_]\\w*=.*"))
+                .toList())
         .filter(part -> !part.isEmpty() && !BUILTINS.contains(part.getFirst()))
         .filter(part -> !functions.contains(part.getFirst()))
         .filter(part -> !part.getFirst().startsWith("\"") && !part.getFirst().startsWith("$"))
@@ -252,18 +250,15 @@ final class ReadOnlyCommands {
   private static Predicate<List<String>> without(String... forbidden) {
     return args ->
         args.stream()
-            .noneMatch(
-                arg ->
-                    Stream.of(forbidden).anyMatch(f -> arg.equals(f) || arg.startsWith(f + "=")));
+            .noneMatch(arg ->
+                Stream.of(forbidden).anyMatch(f -> arg.equals(f) || arg.startsWith(f + "=")));
   }
 
   private static Predicate<List<String>> first(String... allowed) {
     return args ->
         args.stream()
-            .filter(
-                arg ->
-                    List.of(allowed).contains(arg)
-                        || !(arg.startsWith("-") || arg.equals("$scope")))
+            .filter(arg ->
+                List.of(allowed).contains(arg) || !(arg.startsWith("-") || arg.equals("$scope")))
             .findFirst()
             .filter(List.of(allowed)::contains)
             .isPresent();

@@ -31,16 +31,14 @@ class ReleasedDigestsTest {
 
     assertThat(samples)
         .isNotEmpty()
-        .allSatisfy(
-            sample -> {
-              String[] words = sample.split(" ", 4);
-              HarnessArgs<?> reader =
-                  new HarnessArgs<>(Objects.requireNonNull(modules.get(words[0])));
-              if (words[1].equals("ansible")) {
-                reader.inAnsibleContent();
-              }
-              assertThat(digest(reader.read(words[3]))).isEqualTo(words[2]);
-            });
+        .allSatisfy(sample -> {
+          String[] words = sample.split(" ", 4);
+          HarnessArgs<?> reader = new HarnessArgs<>(Objects.requireNonNull(modules.get(words[0])));
+          if (words[1].equals("ansible")) {
+            reader.inAnsibleContent();
+          }
+          assertThat(digest(reader.read(words[3]))).isEqualTo(words[2]);
+        });
   }
 
   /** Records of format 1 hold the parts, and everything else the text. */

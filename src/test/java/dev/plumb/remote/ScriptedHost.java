@@ -190,12 +190,11 @@ public final class ScriptedHost implements RemoteHost {
 
   private String left() {
     StringBuilder text = new StringBuilder();
-    script.forEach(
-        (line, endings) -> {
-          if (!endings.isEmpty()) {
-            text.append("    ").append(line).append(" (").append(endings.size()).append("x)\n");
-          }
-        });
+    script.forEach((line, endings) -> {
+      if (!endings.isEmpty()) {
+        text.append("    ").append(line).append(" (").append(endings.size()).append("x)\n");
+      }
+    });
     for (Line line : standing.keySet()) {
       if (!standingUsed.contains(line)) {
         text.append("    ").append(line).append(" (once at least)\n");

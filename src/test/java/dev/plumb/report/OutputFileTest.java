@@ -57,14 +57,13 @@ class OutputFileTest {
   void keepsTheOldFileWhenTheDiskIsFull() throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "old\n");
     assertThatIOException()
-        .isThrownBy(
-            () ->
-                OutputFile.write(
-                    file,
-                    false,
-                    _ -> {
-                      throw new IOException("No space left on device");
-                    }));
+        .isThrownBy(() ->
+            OutputFile.write(
+                file,
+                false,
+                _ -> {
+                  throw new IOException("No space left on device");
+                }));
     assertThat(file).hasContent("old");
     assertThat(folder).isDirectoryNotContaining("glob:**unfinished");
   }

@@ -28,24 +28,24 @@ class RestorationRulesTest {
   @CsvSource(
       textBlock =
           """
-      # the run has left, the host has
-      S 81a4 1 1;D new, S 8180 0 0;D old,   InSync
-      S 81a4 1 1;D new, S 81a4 1 1;D new,   Needed
-      S 81a4 1 1;D new, S 8180 0 0;D new,   Needed
-      S 81a4 1 1;D new, S 81a4 0 0;D old,   Needed
-      S 81a4 1 1;D new, S 8180 1 1;D old,   Needed
-      S 81a4 1 1;D new, S 81a4 1 1;D other, Refused
-      S 81a4 1 1;D new, S 81a0 1 1;D new,   Refused
-      S 81a4 1 1;D new, S 81a4 1 2;D new,   Refused
-      S 81a4 1 1;D new, S a1ff 1 1;L new,   Refused
-      S 81a4 1 1;D new, '',                 Refused
-      S 81a4 1 1;D new;X |user:7:r||, S 81a4 1 1;D new;X |user:8:r||, Refused
-      '',               S 81a4 1 1;D new,   Refused
-      S 41ed 0 0,       '',                 Needed
-      interrupted,      S 81a4 1 1;D sent,  Needed
-      interrupted,      S 81a4 1 1;D old,   Needed
-      interrupted,      S 81a4 1 1;D other, Refused
-      """)
+          # the run has left, the host has
+          S 81a4 1 1;D new, S 8180 0 0;D old,   InSync
+          S 81a4 1 1;D new, S 81a4 1 1;D new,   Needed
+          S 81a4 1 1;D new, S 8180 0 0;D new,   Needed
+          S 81a4 1 1;D new, S 81a4 0 0;D old,   Needed
+          S 81a4 1 1;D new, S 8180 1 1;D old,   Needed
+          S 81a4 1 1;D new, S 81a4 1 1;D other, Refused
+          S 81a4 1 1;D new, S 81a0 1 1;D new,   Refused
+          S 81a4 1 1;D new, S 81a4 1 2;D new,   Refused
+          S 81a4 1 1;D new, S a1ff 1 1;L new,   Refused
+          S 81a4 1 1;D new, '',                 Refused
+          S 81a4 1 1;D new;X |user:7:r||, S 81a4 1 1;D new;X |user:8:r||, Refused
+          '',               S 81a4 1 1;D new,   Refused
+          S 41ed 0 0,       '',                 Needed
+          interrupted,      S 81a4 1 1;D sent,  Needed
+          interrupted,      S 81a4 1 1;D old,   Needed
+          interrupted,      S 81a4 1 1;D other, Refused
+          """)
   void restoresOnlyAFileThatNobodyElseHasChanged(String left, String now, String expected) {
     Optional<FileState> after =
         left.equals("interrupted") ? Optional.empty() : Optional.of(state(left));

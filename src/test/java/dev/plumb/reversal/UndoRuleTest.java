@@ -40,11 +40,9 @@ class UndoRuleTest {
   void hasTheRowsOfTheManual() {
     String rows =
         Stream.of(UndoRule.values())
-            .map(
-                rule ->
-                    "| %s | %s |\n"
-                        .formatted(
-                            rule.situation(), rule.undoes() ? "is undone" : "keeps its changes"))
+            .map(rule ->
+                "| %s | %s |\n"
+                    .formatted(rule.situation(), rule.undoes() ? "is undone" : "keeps its changes"))
             .collect(Collectors.joining());
 
     assertThat(Path.of("docs/guide/safe-apply.md"))

@@ -73,12 +73,11 @@ class StagedWritesTest {
   private List<Exec> write(String shell, String... names) {
     List<Step> steps =
         Stream.of(names)
-            .<Step>map(
-                name ->
-                    Step.Write.of(
-                        RemotePath.of(directory + "/" + name),
-                        Content.utf8(name + TEXT),
-                        Optional.of(FileMode.of("0640"))))
+            .<Step>map(name ->
+                Step.Write.of(
+                    RemotePath.of(directory + "/" + name),
+                    Content.utf8(name + TEXT),
+                    Optional.of(FileMode.of("0640"))))
             .toList();
     try (ShellHost host = EveryShellTest.host(shell, Map.of("PATH", programs + ":/usr/bin:/bin"))) {
       return host.send(new Request(RunAs.LOGIN, steps, List.of())).steps();

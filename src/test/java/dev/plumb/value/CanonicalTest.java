@@ -25,18 +25,17 @@ class CanonicalTest {
   void findsEachClassAndComponentOfTheTable() {
     assertThat(StoredShape.TABLE)
         .isNotEmpty()
-        .allSatisfy(
-            (name, line) -> {
-              Class<?> type = classOf(name);
-              StoredShape shape = StoredShape.of(type);
-              assertThat(
-                      RecordComponents.of(type).stream()
-                          .map(RecordComponent::getName)
-                          .filter(shape.positional()::contains)
-                          .collect(Collectors.joining(",", shape.name() + "(", ")")))
-                  .as(name)
-                  .isEqualTo(line.replace("*", ""));
-            });
+        .allSatisfy((name, line) -> {
+          Class<?> type = classOf(name);
+          StoredShape shape = StoredShape.of(type);
+          assertThat(
+                  RecordComponents.of(type).stream()
+                      .map(RecordComponent::getName)
+                      .filter(shape.positional()::contains)
+                      .collect(Collectors.joining(",", shape.name() + "(", ")")))
+              .as(name)
+              .isEqualTo(line.replace("*", ""));
+        });
   }
 
   private static Class<?> classOf(String name) {

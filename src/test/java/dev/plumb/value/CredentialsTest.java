@@ -70,27 +70,26 @@ class CredentialsTest {
       delimiter = '|',
       textBlock =
           """
-      %s -p%s                  | mysql mysqldump mysqladmin mysqlcheck mysqlimport mysqlpump mysqlshow mysqlbinlog
-      %s -p%s                  | mariadb mariadb-dump mariadb-admin mariadb-check mariabackup xtrabackup 7z 7za
-      %s -p %s                 | sshpass login mongo mongosh mongodump mongorestore mongoexport useradd usermod
-      %s -P %s                 | ipmitool mosquitto_pub mosquitto_sub sqlcmd zip unzip
-      %s -a %s                 | redis-cli valkey-cli
-      %s -w %s                 | ldapsearch ldapadd ldapmodify ldapdelete
-      %s -u ann:%s             | curl lftp smbclient etcdctl
-      curl %s ann:%s           | -U --user --proxy-user -fkLsSvu
-      https://a.invalid/?%s=%s | key auth sig signature X-Amz-Signature
-      Authorization: %s %s     | Basic Bearer Token ApiKey
-      %s=%s                    | password passwd passphrase secret token credential credentials pwd pass pw db.pw
-      %s=%s                    | apikey private-key access_key secret_key_base authkey REDISCLI_AUTH APP_KEY GH_PAT
-      %s_1=%s                  | PASSWORD SECRET TOKEN API_KEY
-      TOKEN_%s=%s              | PROD PRODUCTION STAGING DEV TEST OLD NEW B64
-      """)
+          %s -p%s                  | mysql mysqldump mysqladmin mysqlcheck mysqlimport mysqlpump mysqlshow mysqlbinlog
+          %s -p%s                  | mariadb mariadb-dump mariadb-admin mariadb-check mariabackup xtrabackup 7z 7za
+          %s -p %s                 | sshpass login mongo mongosh mongodump mongorestore mongoexport useradd usermod
+          %s -P %s                 | ipmitool mosquitto_pub mosquitto_sub sqlcmd zip unzip
+          %s -a %s                 | redis-cli valkey-cli
+          %s -w %s                 | ldapsearch ldapadd ldapmodify ldapdelete
+          %s -u ann:%s             | curl lftp smbclient etcdctl
+          curl %s ann:%s           | -U --user --proxy-user -fkLsSvu
+          https://a.invalid/?%s=%s | key auth sig signature X-Amz-Signature
+          Authorization: %s %s     | Basic Bearer Token ApiKey
+          %s=%s                    | password passwd passphrase secret token credential credentials pwd pass pw db.pw
+          %s=%s                    | apikey private-key access_key secret_key_base authkey REDISCLI_AUTH APP_KEY GH_PAT
+          %s_1=%s                  | PASSWORD SECRET TOKEN API_KEY
+          TOKEN_%s=%s              | PROD PRODUCTION STAGING DEV TEST OLD NEW B64
+          """)
   void knowsEachProgramAndName(String form, String words) {
     assertThat(words.split(" "))
-        .allMatch(
-            word ->
-                Credentials.mask(form.formatted(word, "s3cret"))
-                    .equals(form.formatted(word, Secret.MASK)));
+        .allMatch(word ->
+            Credentials.mask(form.formatted(word, "s3cret"))
+                .equals(form.formatted(word, Secret.MASK)));
   }
 
   @ParameterizedTest

@@ -160,13 +160,12 @@ public final class UnarchiveModule
     @Override
     public Probe<List<String>> entries() {
       return query(this, true)
-          .flatMap(
-              found ->
+          .flatMap(found ->
 
-                  // With -j, unzip leaves out the directories that the names have.
-                  found.directory() == Comparison.SAME && !extraOpts.contains("-j")
-                      ? Reading.of(found.files())
-                      : Reading.unreadable("The archive was not compared with the directory."));
+              // With -j, unzip leaves out the directories that the names have.
+              found.directory() == Comparison.SAME && !extraOpts.contains("-j")
+                  ? Reading.of(found.files())
+                  : Reading.unreadable("The archive was not compared with the directory."));
     }
 
     /** Returns the path of an archive that is on the host. */

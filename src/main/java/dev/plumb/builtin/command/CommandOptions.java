@@ -123,13 +123,12 @@ record CommandOptions(
     }
     List<Probe<CommandState>> guards = new ArrayList<>();
     // Without the directory every guard would fail, which means nothing for the guards.
-    chdir.ifPresent(
-        directory ->
-            guards.add(
-                guard(
-                    Probe.holds(Command.shell(IS_DIRECTORY, directory)),
-                    true,
-                    new CommandState.NoWorkingDirectory(directory))));
+    chdir.ifPresent(directory ->
+        guards.add(
+            guard(
+                Probe.holds(Command.shell(IS_DIRECTORY, directory)),
+                true,
+                new CommandState.NoWorkingDirectory(directory))));
     creates.ifPresent(path -> guards.add(guard(exists(path), false, notDue(path + " exists"))));
     removes.ifPresent(
         path -> guards.add(guard(exists(path), true, notDue(path + " does not exist"))));
@@ -138,12 +137,11 @@ record CommandOptions(
     onlyif.forEach(
         line -> guards.add(guard(status(line), true, notDue("\"onlyif\" does not hold: " + line))));
     return Probe.all(guards)
-        .map(
-            states ->
-                states.stream()
-                    .filter(state -> !(state instanceof CommandState.Due))
-                    .findFirst()
-                    .orElseGet(CommandState.Due::new));
+        .map(states ->
+            states.stream()
+                .filter(state -> !(state instanceof CommandState.Due))
+                .findFirst()
+                .orElseGet(CommandState.Due::new));
   }
 
   private static Probe<CommandState> guard(

@@ -23,7 +23,8 @@ final class ReadOnlyCommands {
           lsb_release lsblk lsmod md5sum nproc pidof ps readlink
           realpath sha1sum sha256sum sha512sum stat systemd-detect-virt tail test tr true uname wc
           which whoami
-          arch du free getcap getconf lscpu mountpoint pgrep printenv pwd tac uptime"""
+          arch du free getcap getconf lscpu mountpoint pgrep printenv pwd tac uptime\
+          """
               .split("\\s"));
 
   /** These print their version for {@code --version}. A script may ignore its arguments. */
@@ -33,7 +34,8 @@ final class ReadOnlyCommands {
           apt apt-get bash chronyd containerd curl dnsmasq docker dockerd dovecot dpkg etcd fail2ban-client
           fail2ban-server find gcc git gpg ip6tables iptables java journalctl keepalived logrotate make mariadb
           mongod mysql mysqld nft node node_exporter npm openvpn perl php pip pip3 podman prometheus psql python
-          python3 redis-cli redis-server rpm rsync ruby runc sed sudo systemctl tar ufw vim wget zsh"""
+          python3 redis-cli redis-server rpm rsync ruby runc sed sudo systemctl tar ufw vim wget zsh\
+          """
               .split("\\s"));
 
   private static final String OPERANDS = "( [^- ][^ ]*)*";

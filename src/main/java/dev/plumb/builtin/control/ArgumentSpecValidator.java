@@ -43,12 +43,11 @@ final class ArgumentSpecValidator {
   /** Returns the problems as Ansible lists them: one entry for all that a mapping lacks. */
   List<String> errors() {
     List<String> errors = new ArrayList<>();
-    missing.forEach(
-        (within, names) ->
-            errors.add(
-                "missing required arguments: "
-                    + String.join(", ", names)
-                    + (within.isEmpty() ? "" : " found in " + within.replace(".", " -> "))));
+    missing.forEach((within, names) ->
+        errors.add(
+            "missing required arguments: "
+                + String.join(", ", names)
+                + (within.isEmpty() ? "" : " found in " + within.replace(".", " -> "))));
     errors.addAll(invalid);
     return errors;
   }
@@ -58,17 +57,16 @@ final class ArgumentSpecValidator {
    */
   void check(Value.Entries spec, Map<String, Value> values, String within) {
     spec.map()
-        .forEach(
-            (name, said) -> {
-              if (said instanceof Value.Entries rules) {
-                check(
-                    rules,
-                    within + name,
-                    names(name, rules)
-                        .flatMap(each -> Stream.ofNullable(values.get(each)))
-                        .findFirst());
-              }
-            });
+        .forEach((name, said) -> {
+          if (said instanceof Value.Entries rules) {
+            check(
+                rules,
+                within + name,
+                names(name, rules)
+                    .flatMap(each -> Stream.ofNullable(values.get(each)))
+                    .findFirst());
+          }
+        });
   }
 
   private static Stream<String> names(String name, Value rules) {
@@ -106,11 +104,10 @@ final class ArgumentSpecValidator {
   private void check(Value.Entries rules, String name, Optional<Value> written) {
     boolean required = rules.get("required").filter(ArgumentSpecValidator::isTrue).isPresent();
     Optional<Value> given =
-        written.map(
-            value ->
-                converts(rules) && (required || !(value instanceof Value.Null))
-                    ? converted(type(rules), value)
-                    : value);
+        written.map(value ->
+            converts(rules) && (required || !(value instanceof Value.Null))
+                ? converted(type(rules), value)
+                : value);
     if (given.isEmpty() || given.get() instanceof Value.Null) {
       if (required) {
         int dot = name.lastIndexOf('.');
@@ -137,40 +134,33 @@ final class ArgumentSpecValidator {
         .get("choices")
         .filter(choices -> choices instanceof Value.Items)
         .map(choices -> ((Value.Items) choices).list())
-        .ifPresent(
-            choices ->
-                each.stream()
-                    .filter(one -> choices.stream().noneMatch(c -> same(c, one)))
-                    .findFirst()
-                    .ifPresent(
-                        one ->
-                            addProblem(
-                                name,
-                                one,
-                                "must be one of "
-                                    + String.join(
-                                        ", ", choices.stream().map(Value::toString).toList())
-                                    + ", but was "
-                                    + one.describe())));
+        .ifPresent(choices ->
+            each.stream()
+                .filter(one -> choices.stream().noneMatch(c -> same(c, one)))
+                .findFirst()
+                .ifPresent(one ->
+                    addProblem(
+                        name,
+                        one,
+                        "must be one of "
+                            + String.join(", ", choices.stream().map(Value::toString).toList())
+                            + ", but was "
+                            + one.describe())));
     if (type(rules).equals("list")) {
       rules
           .get("elements")
           .map(Value::toString)
-          .ifPresent(
-              kind ->
-                  each.stream()
-                      .filter(
-                          one ->
-                              !SpecifiedType.fits(
-                                  kind, converts(rules) ? converted(kind, one) : one))
-                      .findFirst()
-                      .ifPresent(
-                          one ->
-                              addProblem(
-                                  name,
-                                  one,
-                                  "must be a list whose entries are each %s, but one was %s"
-                                      .formatted(SpecifiedType.words(kind), one.describe()))));
+          .ifPresent(kind ->
+              each.stream()
+                  .filter(one ->
+                      !SpecifiedType.fits(kind, converts(rules) ? converted(kind, one) : one))
+                  .findFirst()
+                  .ifPresent(one ->
+                      addProblem(
+                          name,
+                          one,
+                          "must be a list whose entries are each %s, but one was %s"
+                              .formatted(SpecifiedType.words(kind), one.describe()))));
     }
     if (rules.get("options").orElse(Value.nothing()) instanceof Value.Entries inner) {
       for (int i = 0; i < each.size(); i++) {

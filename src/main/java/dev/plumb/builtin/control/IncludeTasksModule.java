@@ -47,10 +47,8 @@ public final class IncludeTasksModule implements ControlModule<IncludeTasksModul
   static void addTags(Optional<Value.Entries> apply, Map<String, String> target) {
     apply
         .flatMap(keywords -> keywords.get("tags"))
-        .ifPresent(
-            tags ->
-                tags.forEachScalar(
-                    tag ->
-                        target.merge("tags", tag.toString(), (one, other) -> one + "," + other)));
+        .ifPresent(tags ->
+            tags.forEachScalar(
+                tag -> target.merge("tags", tag.toString(), (one, other) -> one + "," + other)));
   }
 }

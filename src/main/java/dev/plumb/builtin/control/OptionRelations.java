@@ -47,12 +47,11 @@ final class OptionRelations {
     if (rules.get("required_by").orElse(Value.nothing()) instanceof Value.Entries needs) {
       needs
           .map()
-          .forEach(
-              (option, group) -> {
-                if (given.get(option).isPresent() && !hasAll(group, given)) {
-                  found.add("must have %s with %s".formatted(listed(group), option));
-                }
-              });
+          .forEach((option, group) -> {
+            if (given.get(option).isPresent() && !hasAll(group, given)) {
+              found.add("must have %s with %s".formatted(listed(group), option));
+            }
+          });
     }
     return found;
   }

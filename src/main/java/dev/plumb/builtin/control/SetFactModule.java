@@ -38,11 +38,10 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
         // count as
         // true.
         Map<String, Value> typed = new LinkedHashMap<>(facts.map());
-        typed.replaceAll(
-            (_, value) ->
-                value instanceof Value.Text text && text.text().matches("(?i)true|false")
-                    ? Value.bool(Boolean.parseBoolean(text.text()))
-                    : value);
+        typed.replaceAll((_, value) ->
+            value instanceof Value.Text text && text.text().matches("(?i)true|false")
+                ? Value.bool(Boolean.parseBoolean(text.text()))
+                : value);
         facts = new Value.Entries(typed, facts.keyPlaces(), facts.open(), facts.place());
       }
     }

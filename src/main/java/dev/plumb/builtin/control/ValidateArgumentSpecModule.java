@@ -63,12 +63,11 @@ public final class ValidateArgumentSpecModule
       variables
           .orElse(Value.Entries.EMPTY)
           .map()
-          .forEach(
-              (name, value) -> {
-                if (value instanceof Value.Items items && !items.list().isEmpty()) {
-                  values.put(name, items.list().getFirst());
-                }
-              });
+          .forEach((name, value) -> {
+            if (value instanceof Value.Items items && !items.list().isEmpty()) {
+              values.put(name, items.list().getFirst());
+            }
+          });
       ArgumentSpecValidator validator =
           new ArgumentSpecValidator(
               role.map(name -> "The role \"" + name + "\"").orElse("The specification"));

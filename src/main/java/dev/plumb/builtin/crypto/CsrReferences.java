@@ -80,10 +80,9 @@ record CsrReferences(
     // openssl takes the authority's identifier only from a certificate, so its structure is spelled
     // out (RFC 5280, 4.2.1.1).
     List<Map.Entry<String, String>> authority = new ArrayList<>();
-    authorityKeyIdentifier.ifPresent(
-        id ->
-            authority.add(
-                Map.entry("key", "IMPLICIT:0,FORMAT:HEX,OCTETSTRING:" + id.replace(":", ""))));
+    authorityKeyIdentifier.ifPresent(id ->
+        authority.add(
+            Map.entry("key", "IMPLICIT:0,FORMAT:HEX,OCTETSTRING:" + id.replace(":", ""))));
     if (!authorityCertIssuer.isEmpty()) {
       List<Map.Entry<String, String>> names = new ArrayList<>();
       authorityCertIssuer.forEach(

@@ -345,13 +345,12 @@ public final class OpensshKeypairModule
     result.put("filename", Value.text(spec.path().value()));
     found
         .key()
-        .ifPresent(
-            key -> {
-              result.put("type", Value.text(key.type()));
-              result.put("size", Value.number(key.size()));
-              result.put("fingerprint", Value.text(key.fingerprint()));
-              result.put("public_key", Value.text(key.publicKey()));
-            });
+        .ifPresent(key -> {
+          result.put("type", Value.text(key.type()));
+          result.put("size", Value.number(key.size()));
+          result.put("fingerprint", Value.text(key.fingerprint()));
+          result.put("public_key", Value.text(key.publicKey()));
+        });
     return result;
   }
 

@@ -119,9 +119,8 @@ final class OpensslConfig {
         + network.group(1)
         + "/"
         + IntStream.range(0, bits / group)
-            .map(
-                i ->
-                    (1 << group) - (1 << (group - Math.clamp(length - (long) i * group, 0, group))))
+            .map(i ->
+                (1 << group) - (1 << (group - Math.clamp(length - (long) i * group, 0, group))))
             .mapToObj(part -> Integer.toString(part, bits == 32 ? 10 : 16))
             .collect(Collectors.joining(bits == 32 ? "." : ":"));
   }

@@ -207,24 +207,22 @@ public final class OpensslCsrModule
       List<Map.Entry<String, String>> all = new ArrayList<>(parts.all().entrySet());
       Stream.concat(Stream.of(subject), subjectOrdered.stream())
           .flatMap(map -> map.entrySet().stream())
-          .forEach(
-              part -> {
-                List<Value> values =
-                    part.getValue() instanceof Value.Items items
-                        ? items.list()
-                        : List.of(part.getValue());
-                if (values.stream()
-                    .anyMatch(
-                        value ->
-                            !value.isScalar()
-                                || value instanceof Value.Null
-                                || value.toString().isEmpty())) {
-                  throw new IllegalArgumentException(
-                      "must have a string or a list of strings for \"%s\" of the subject"
-                          .formatted(part.getKey()));
-                }
-                values.forEach(value -> all.add(Map.entry(part.getKey(), value.toString())));
-              });
+          .forEach(part -> {
+            List<Value> values =
+                part.getValue() instanceof Value.Items items
+                    ? items.list()
+                    : List.of(part.getValue());
+            if (values.stream()
+                .anyMatch(value ->
+                    !value.isScalar()
+                        || value instanceof Value.Null
+                        || value.toString().isEmpty())) {
+              throw new IllegalArgumentException(
+                  "must have a string or a list of strings for \"%s\" of the subject"
+                      .formatted(part.getKey()));
+            }
+            values.forEach(value -> all.add(Map.entry(part.getKey(), value.toString())));
+          });
       return all;
     }
   }

@@ -74,9 +74,8 @@ public final class X509CertificateInfoModule
     return Probe.combine(
         spec.path()
             .map(TextFile::probe)
-            .orElseGet(
-                () ->
-                    Probe.constant(new TextFile.Present(Bytes.utf8(spec.content().orElseThrow())))),
+            .orElseGet(() ->
+                Probe.constant(new TextFile.Present(Bytes.utf8(spec.content().orElseThrow())))),
         Probe.output("date", "+%s").map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds))),
         Found::new);
   }
@@ -107,9 +106,8 @@ public final class X509CertificateInfoModule
           CertificateFields.read(found.file().content(), spec.nameEncoding());
       Map<String, Value> validAt = new LinkedHashMap<>();
       spec.validAt()
-          .forEach(
-              (name, time) ->
-                  validAt.put(name, Value.bool(certificate.isValidAt(time.from(found.now())))));
+          .forEach((name, time) ->
+              validAt.put(name, Value.bool(certificate.isValidAt(time.from(found.now())))));
       Map<String, Value> result = certificate.toMap();
       result.put("expired", Value.bool(certificate.notAfter().isBefore(found.now())));
       result.put("valid_at", Value.map(validAt));

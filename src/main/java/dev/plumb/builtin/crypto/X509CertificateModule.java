@@ -221,9 +221,8 @@ public final class X509CertificateModule
                       .found(DerivedFile.Found.class)
                       .filter(now -> now.file() instanceof FileEntry.Present)
                       .isPresent())
-              && effects.has(
-                  change ->
-                      change.property().equals("content") && !change.before().equals("absent")),
+              && effects.has(change ->
+                  change.property().equals("content") && !change.before().equals("absent")),
           HostEffect.Kind.REPLACE,
           "the certificate " + path);
     }

@@ -33,13 +33,12 @@ record MysqlAccountOptions(
   }
 
   MysqlAccountOptions {
-    resourceLimits.forEach(
-        (name, value) -> {
-          if (!name.matches("(?i)MAX_[A-Z_]+") || !value.matches("\\d+(\\.\\d+)?")) {
-            throw new IllegalArgumentException(
-                "must have \"resource_limits\" such as MAX_USER_CONNECTIONS: 20");
-          }
-        });
+    resourceLimits.forEach((name, value) -> {
+      if (!name.matches("(?i)MAX_[A-Z_]+") || !value.matches("\\d+(\\.\\d+)?")) {
+        throw new IllegalArgumentException(
+            "must have \"resource_limits\" such as MAX_USER_CONNECTIONS: 20");
+      }
+    });
     if (passwordExpire.equals(Optional.of(Expiry.INTERVAL))
         && passwordExpireInterval.orElse(0) < 1) {
       throw new IllegalArgumentException(
@@ -55,15 +54,14 @@ record MysqlAccountOptions(
   List<String> missingIn(String shown) {
     List<String> clauses = new ArrayList<>();
     new TreeMap<>(resourceLimits)
-        .forEach(
-            (name, value) -> {
-              String limit = name.toUpperCase(Locale.ROOT);
-              Matcher now = Pattern.compile(" " + limit + " ([\\d.]+)").matcher(shown);
-              if (new BigDecimal(now.find() ? now.group(1) : "0").compareTo(new BigDecimal(value))
-                  != 0) {
-                clauses.add("WITH " + limit + " " + value);
-              }
-            });
+        .forEach((name, value) -> {
+          String limit = name.toUpperCase(Locale.ROOT);
+          Matcher now = Pattern.compile(" " + limit + " ([\\d.]+)").matcher(shown);
+          if (new BigDecimal(now.find() ? now.group(1) : "0").compareTo(new BigDecimal(value))
+              != 0) {
+            clauses.add("WITH " + limit + " " + value);
+          }
+        });
     locked
         .filter(lock -> lock != shown.contains(" ACCOUNT LOCK"))
         .ifPresent(lock -> clauses.add(lock ? "ACCOUNT LOCK" : "ACCOUNT UNLOCK"));

@@ -180,20 +180,18 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<S
   public Probe<Set<String>> probe(Spec spec) {
     String queries =
         spec.name().stream()
-            .map(
-                name ->
-                    "SELECT COUNT(*) FROM information_schema.schemata WHERE schema_name = "
-                        + MysqlLogin.literal(name))
+            .map(name ->
+                "SELECT COUNT(*) FROM information_schema.schemata WHERE schema_name = "
+                    + MysqlLogin.literal(name))
             .collect(Collectors.joining(";\n"));
     return Probe.output(spec.login().mysql(queries))
-        .map(
-            printed -> {
-              List<String> counts = printed.lines().toList();
-              return IntStream.range(0, spec.name().size())
-                  .filter(i -> spec.isAll() || !counts.get(i).equals("0"))
-                  .mapToObj(spec.name()::get)
-                  .collect(Collectors.toSet());
-            });
+        .map(printed -> {
+          List<String> counts = printed.lines().toList();
+          return IntStream.range(0, spec.name().size())
+              .filter(i -> spec.isAll() || !counts.get(i).equals("0"))
+              .mapToObj(spec.name()::get)
+              .collect(Collectors.toSet());
+        });
   }
 
   @Override

@@ -160,22 +160,21 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
    */
   MysqlGrants spelledAs(MysqlGrants desired, boolean mariadb) {
     SortedMap<String, SortedSet<String>> all = new TreeMap<>(byObject);
-    desired.byObject.forEach(
-        (object, listed) -> {
-          SortedSet<String> shown = all.get(object);
-          if (shown != null
-              && shown.contains(ALL)
-              && !object.equals("*.*")
-              && listed.containsAll(ALL_OF_DATABASE)
-              && (!mariadb || listed.contains("DELETE HISTORY"))) {
-            SortedSet<String> spelled = new TreeSet<>(listed);
-            spelled.remove(OPTION);
-            if (shown.contains(OPTION)) {
-              spelled.add(OPTION);
-            }
-            all.put(object, spelled);
-          }
-        });
+    desired.byObject.forEach((object, listed) -> {
+      SortedSet<String> shown = all.get(object);
+      if (shown != null
+          && shown.contains(ALL)
+          && !object.equals("*.*")
+          && listed.containsAll(ALL_OF_DATABASE)
+          && (!mariadb || listed.contains("DELETE HISTORY"))) {
+        SortedSet<String> spelled = new TreeSet<>(listed);
+        spelled.remove(OPTION);
+        if (shown.contains(OPTION)) {
+          spelled.add(OPTION);
+        }
+        all.put(object, spelled);
+      }
+    });
     return new MysqlGrants(all);
   }
 
@@ -192,29 +191,27 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
   /** Returns these and the others. */
   MysqlGrants with(MysqlGrants others) {
     SortedMap<String, SortedSet<String>> all = new TreeMap<>(byObject);
-    others.byObject.forEach(
-        (object, more) -> {
-          SortedSet<String> both = new TreeSet<>(all.getOrDefault(object, new TreeSet<>()));
-          both.addAll(more);
-          if (both.contains(ALL)) {
-            both.removeIf(name -> !name.equals(ALL) && !name.equals(OPTION));
-          }
-          all.put(object, both);
-        });
+    others.byObject.forEach((object, more) -> {
+      SortedSet<String> both = new TreeSet<>(all.getOrDefault(object, new TreeSet<>()));
+      both.addAll(more);
+      if (both.contains(ALL)) {
+        both.removeIf(name -> !name.equals(ALL) && !name.equals(OPTION));
+      }
+      all.put(object, both);
+    });
     return new MysqlGrants(all);
   }
 
   /** Returns the privileges that the others lack, by object. */
   SortedMap<String, SortedSet<String>> without(MysqlGrants others) {
     SortedMap<String, SortedSet<String>> rest = new TreeMap<>();
-    byObject.forEach(
-        (object, privileges) -> {
-          SortedSet<String> more = new TreeSet<>(privileges);
-          more.removeAll(others.byObject.getOrDefault(object, new TreeSet<>()));
-          if (!more.isEmpty()) {
-            rest.put(object, more);
-          }
-        });
+    byObject.forEach((object, privileges) -> {
+      SortedSet<String> more = new TreeSet<>(privileges);
+      more.removeAll(others.byObject.getOrDefault(object, new TreeSet<>()));
+      if (!more.isEmpty()) {
+        rest.put(object, more);
+      }
+    });
     return rest;
   }
 
@@ -237,12 +234,11 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    byObject.forEach(
-        (object, privileges) ->
-            text.append(text.isEmpty() ? "" : "/")
-                .append(object)
-                .append(":")
-                .append(String.join(",", privileges)));
+    byObject.forEach((object, privileges) ->
+        text.append(text.isEmpty() ? "" : "/")
+            .append(object)
+            .append(":")
+            .append(String.join(",", privileges)));
     return text.isEmpty() ? "none" : text.toString();
   }
 
@@ -256,12 +252,10 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
   private static List<String> single(String text) {
     return Stream.of(text.split("/"))
         .filter(part -> part.contains(":"))
-        .flatMap(
-            part ->
-                Stream.of(part.substring(part.lastIndexOf(':') + 1).split(",(?![^(]*\\))"))
-                    .filter(privilege -> !privilege.matches("USAGE|"))
-                    .map(
-                        privilege -> privilege + " on " + part.substring(0, part.lastIndexOf(':'))))
+        .flatMap(part ->
+            Stream.of(part.substring(part.lastIndexOf(':') + 1).split(",(?![^(]*\\))"))
+                .filter(privilege -> !privilege.matches("USAGE|"))
+                .map(privilege -> privilege + " on " + part.substring(0, part.lastIndexOf(':'))))
         .toList();
   }
 }

@@ -71,10 +71,10 @@ record MysqlLogin(
       "# with login_password:\n"
           + Cleanup.FUNCTIONS
           + """
-      [ -f ~/.my.cnf ] || exec "$@"
-      temporary || exit
-      sed '/^[[:space:]]*pass/d' ~/.my.cnf >"$_tmp/.my.cnf" && HOME=$_tmp "$@"
-      """;
+          [ -f ~/.my.cnf ] || exec "$@"
+          temporary || exit
+          sed '/^[[:space:]]*pass/d' ~/.my.cnf >"$_tmp/.my.cnf" && HOME=$_tmp "$@"
+          """;
 
   /** Returns the client with statements as its input: arguments would show passwords to others. */
   Command mysql(String statements) {
@@ -147,11 +147,10 @@ record MysqlLogin(
       return choosing(command);
     }
     return loginPassword
-        .map(
-            password ->
-                Command.shell(WITH_PASSWORD, command.words().toArray(String[]::new))
-                    .withInput(command.input())
-                    .withEnvironment(Map.of("MYSQL_PWD", password.reveal())))
+        .map(password ->
+            Command.shell(WITH_PASSWORD, command.words().toArray(String[]::new))
+                .withInput(command.input())
+                .withEnvironment(Map.of("MYSQL_PWD", password.reveal())))
         .orElse(command);
   }
 

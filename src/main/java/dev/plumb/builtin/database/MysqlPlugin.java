@@ -26,21 +26,16 @@ record MysqlPlugin(
 
   /** Returns the clause IDENTIFIED; MariaDB and MySQL name a password differently. */
   Optional<String> clause(boolean mariadb) {
-    return plugin.map(
-        name ->
-            " IDENTIFIED WITH "
-                + name
-                + pluginHashString
-                    .map(hash -> " AS " + MysqlLogin.literal(hash.reveal()))
-                    .or(
-                        () ->
-                            pluginAuthString.map(
-                                text ->
-                                    (name.equals("pam")
-                                            ? " AS %s"
-                                            : mariadb ? " AS PASSWORD(%s)" : " BY %s")
-                                        .formatted(MysqlLogin.literal(text.reveal()))))
-                    .orElse(""));
+    return plugin.map(name ->
+        " IDENTIFIED WITH "
+            + name
+            + pluginHashString
+                .map(hash -> " AS " + MysqlLogin.literal(hash.reveal()))
+                .or(() ->
+                    pluginAuthString.map(text ->
+                        (name.equals("pam") ? " AS %s" : mariadb ? " AS PASSWORD(%s)" : " BY %s")
+                            .formatted(MysqlLogin.literal(text.reveal()))))
+                .orElse(""));
   }
 
   /** Returns whether an account has the plugin, and its secret as far as that can be compared. */
@@ -48,16 +43,14 @@ record MysqlPlugin(
     return plugin.filter(storedPlugin::equals).isPresent()
         && pluginHashString
             .map(hash -> hash.reveal().equals(stored))
-            .or(
-                () ->
-                    pluginAuthString.map(
-                        text ->
-                            switch (storedPlugin) {
-                              case "mysql_native_password", "caching_sha2_password" ->
-                                  MysqlPassword.matches(text.reveal(), stored);
-                              case "pam" -> text.reveal().equals(stored);
-                              default -> true;
-                            }))
+            .or(() ->
+                pluginAuthString.map(text ->
+                    switch (storedPlugin) {
+                      case "mysql_native_password", "caching_sha2_password" ->
+                          MysqlPassword.matches(text.reveal(), stored);
+                      case "pam" -> text.reveal().equals(stored);
+                      default -> true;
+                    }))
             .orElse(true);
   }
 }

@@ -180,16 +180,15 @@ public final class MysqlReplicationModule
           "The server has no primary. Set one in an earlier task, with the mode changeprimary.");
     }
     return statement(spec, server)
-        .<Plan<Server>>map(
-            sql ->
-                new Plan.Action<>(
-                    List.of(
-                        Change.of(
-                            "replication",
-                            "as it is",
-                            spec.mode().name().toLowerCase(Locale.ROOT),
-                            new Step.Run(spec.login().mysql(sql)))),
-                    Plan.CheckVerdict.CHANGES))
+        .<Plan<Server>>map(sql ->
+            new Plan.Action<>(
+                List.of(
+                    Change.of(
+                        "replication",
+                        "as it is",
+                        spec.mode().name().toLowerCase(Locale.ROOT),
+                        new Step.Run(spec.login().mysql(sql)))),
+                Plan.CheckVerdict.CHANGES))
         .orElse(Plan.inSync());
   }
 
@@ -228,15 +227,14 @@ public final class MysqlReplicationModule
     if (spec.mode() == Mode.GETREPLICA || spec.mode() == Mode.GETPRIMARY) {
       after
           .status()
-          .forEach(
-              (name, text) ->
-                  result.put(
-                      name,
-                      text.equals("NULL")
-                          ? Value.nothing()
-                          : text.matches("0|[1-9]\\d{0,17}")
-                              ? Value.number(Long.parseLong(text))
-                              : Value.text(text)));
+          .forEach((name, text) ->
+              result.put(
+                  name,
+                  text.equals("NULL")
+                      ? Value.nothing()
+                      : text.matches("0|[1-9]\\d{0,17}")
+                          ? Value.number(Long.parseLong(text))
+                          : Value.text(text)));
       result.put(
           spec.mode() == Mode.GETREPLICA ? "Is_Replica" : "Is_Primary",
           Value.bool(!after.status().isEmpty()));
@@ -248,10 +246,8 @@ public final class MysqlReplicationModule
         "queries",
         Value.texts(
             statement(spec, before).stream()
-                .map(
-                    sql ->
-                        sql.replaceFirst(
-                            "_PASSWORD='(?:[^']|'')*'", "_PASSWORD='" + Secret.MASK + "'"))
+                .map(sql ->
+                    sql.replaceFirst("_PASSWORD='(?:[^']|'')*'", "_PASSWORD='" + Secret.MASK + "'"))
                 .toList()));
     return result;
   }

@@ -130,26 +130,21 @@ public final class MysqlUserModule
     }
 
     private static Optional<MysqlGrants> grants(Optional<Value> priv) {
-      return priv.map(
-          value ->
-              MysqlGrants.declared(
-                  value instanceof Value.Entries entries
-                      ? String.join(
-                          "/",
-                          entries.map().entrySet().stream()
-                              .map(
-                                  entry ->
-                                      entry.getKey()
-                                          + ":"
-                                          + (entry.getValue() instanceof Value.Items list
-                                              ? String.join(
-                                                  ",",
-                                                  list.list().stream()
-                                                      .map(Value::toString)
-                                                      .toList())
-                                              : entry.getValue()))
-                              .toList())
-                      : value.toString()));
+      return priv.map(value ->
+          MysqlGrants.declared(
+              value instanceof Value.Entries entries
+                  ? String.join(
+                      "/",
+                      entries.map().entrySet().stream()
+                          .map(entry ->
+                              entry.getKey()
+                                  + ":"
+                                  + (entry.getValue() instanceof Value.Items list
+                                      ? String.join(
+                                          ",", list.list().stream().map(Value::toString).toList())
+                                      : entry.getValue()))
+                          .toList())
+                  : value.toString()));
     }
 
     String account(String from) {
@@ -178,13 +173,12 @@ public final class MysqlUserModule
         all.add("SET sql_log_bin = 0");
       }
       new TreeMap<>(sessionVars)
-          .forEach(
-              (variable, value) ->
-                  all.add(
-                      "SET SESSION "
-                          + variable
-                          + " = "
-                          + (value.matches("\\w+") ? value : literal(value))));
+          .forEach((variable, value) ->
+              all.add(
+                  "SET SESSION "
+                      + variable
+                      + " = "
+                      + (value.matches("\\w+") ? value : literal(value))));
       all.addAll(statements);
       return new Step.Run(mysql(String.join(";\n", all)));
     }
@@ -202,14 +196,13 @@ public final class MysqlUserModule
       if (effects.areKnown()) {
         effects
             .changes(change -> change.property().equals("privileges"))
-            .forEach(
-                change -> {
-                  MysqlGrants.gained(change.before(), change.after())
-                      .ifPresent(more -> effects.gives(account, more));
-                  MysqlGrants.gained(change.after(), change.before())
-                      .ifPresent(
-                          lost -> effects.add(HostEffect.Kind.REMOVE, lost + " from " + account));
-                });
+            .forEach(change -> {
+              MysqlGrants.gained(change.before(), change.after())
+                  .ifPresent(more -> effects.gives(account, more));
+              MysqlGrants.gained(change.after(), change.before())
+                  .ifPresent(
+                      lost -> effects.add(HostEffect.Kind.REMOVE, lost + " from " + account));
+            });
       } else if (priv.isPresent() && subtractPrivs) {
         effects.add(HostEffect.Kind.REMOVE, priv.get() + " from " + account);
       } else {
@@ -325,11 +318,10 @@ public final class MysqlUserModule
 
   private static boolean hasPassword(Spec spec, String stored) {
     return spec.password()
-        .map(
-            password ->
-                spec.encrypted()
-                    ? password.reveal().equalsIgnoreCase(stored)
-                    : MysqlPassword.matches(password.reveal(), stored))
+        .map(password ->
+            spec.encrypted()
+                ? password.reveal().equalsIgnoreCase(stored)
+                : MysqlPassword.matches(password.reveal(), stored))
         .orElse(true);
   }
 
@@ -391,11 +383,10 @@ public final class MysqlUserModule
     MysqlGrants now = declared.map(listed -> shown.spelledAs(listed, mariadb)).orElse(shown);
     MysqlGrants after =
         declared
-            .map(
-                listed ->
-                    spec.appendPrivs()
-                        ? now.with(listed)
-                        : spec.subtractPrivs() ? new MysqlGrants(now.without(listed)) : listed)
+            .map(listed ->
+                spec.appendPrivs()
+                    ? now.with(listed)
+                    : spec.subtractPrivs() ? new MysqlGrants(now.without(listed)) : listed)
             .orElse(now);
     if (found.isEmpty()) {
       changes.add(
@@ -426,13 +417,11 @@ public final class MysqlUserModule
     Change.addDifference(changes, "privileges", now, after);
     // One statement cannot revoke both ALL PRIVILEGES and GRANT OPTION.
     now.without(after)
-        .forEach(
-            (object, lost) ->
-                lost.forEach(
-                    privilege ->
-                        sql.add(
-                            "REVOKE %s ON %s FROM %s"
-                                .formatted(privilege, MysqlGrants.quoted(object), account))));
+        .forEach((object, lost) ->
+            lost.forEach(privilege ->
+                sql.add(
+                    "REVOKE %s ON %s FROM %s"
+                        .formatted(privilege, MysqlGrants.quoted(object), account))));
     after.without(now).forEach((object, more) -> sql.add(grant(account, object, more)));
     return new Account(
         spec.updatePassword() == UpdatePassword.ALWAYS
@@ -459,11 +448,10 @@ public final class MysqlUserModule
       return plugin.get();
     }
     return spec.password()
-        .map(
-            password ->
-                spec.encrypted()
-                    ? " IDENTIFIED WITH mysql_native_password AS " + literal(password.reveal())
-                    : " IDENTIFIED BY " + literal(password.reveal()))
+        .map(password ->
+            spec.encrypted()
+                ? " IDENTIFIED WITH mysql_native_password AS " + literal(password.reveal())
+                : " IDENTIFIED BY " + literal(password.reveal()))
         .orElse("");
   }
 

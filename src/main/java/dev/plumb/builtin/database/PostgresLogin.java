@@ -145,9 +145,8 @@ public record PostgresLogin(
     // Without a terminal, psql assumes the encoding of the database.
     environment.put("PGCLIENTENCODING", "UTF8");
     loginPassword.ifPresent(password -> environment.put("PGPASSWORD", password.reveal()));
-    sslMode.ifPresent(
-        mode ->
-            environment.put("PGSSLMODE", mode.name().toLowerCase(Locale.ROOT).replace('_', '-')));
+    sslMode.ifPresent(mode ->
+        environment.put("PGSSLMODE", mode.name().toLowerCase(Locale.ROOT).replace('_', '-')));
     caCert.ifPresent(file -> environment.put("PGSSLROOTCERT", file.value()));
     sslCert.ifPresent(file -> environment.put("PGSSLCERT", file.value()));
     sslKey.ifPresent(file -> environment.put("PGSSLKEY", file.value()));
@@ -162,12 +161,11 @@ public record PostgresLogin(
     Map<String, String> parameters = new TreeMap<>(connectParams);
     parameters.putIfAbsent("dbname", database);
     return parameters.entrySet().stream()
-        .map(
-            entry ->
-                entry.getKey()
-                    + "='"
-                    + entry.getValue().replace("\\", "\\\\").replace("'", "\\'")
-                    + "'")
+        .map(entry ->
+            entry.getKey()
+                + "='"
+                + entry.getValue().replace("\\", "\\\\").replace("'", "\\'")
+                + "'")
         .collect(Collectors.joining(" "));
   }
 

@@ -48,10 +48,9 @@ record PostgresSetting(String name, String desired, String holds, String stateme
     }
     String queries =
         settings.stream()
-            .map(
-                setting ->
-                    "SELECT %s %s AND (%s) IS NOT TRUE"
-                        .formatted(PostgresLogin.literal(setting.name), row, setting.holds))
+            .map(setting ->
+                "SELECT %s %s AND (%s) IS NOT TRUE"
+                    .formatted(PostgresLogin.literal(setting.name), row, setting.holds))
             .collect(Collectors.joining(";\n"));
     return Probe.output(psql.apply(queries))
         .map(names -> names.lines().collect(Collectors.toSet()));
@@ -67,16 +66,13 @@ record PostgresSetting(String name, String desired, String holds, String stateme
     return Value.texts(
         changes.stream()
             .flatMap(change -> change.steps().stream())
-            .flatMap(
-                step ->
-                    step instanceof Step.Run(Command command)
-                        ? Stream.of(command.input().utf8().split(";\n"))
-                        : Stream.empty())
+            .flatMap(step ->
+                step instanceof Step.Run(Command command)
+                    ? Stream.of(command.input().utf8().split(";\n"))
+                    : Stream.empty())
             .filter(statement -> !statement.matches("|BEGIN|COMMIT"))
-            .map(
-                statement ->
-                    statement.replaceFirst(
-                        "(?s) PASSWORD +E?'.*", " PASSWORD '" + Secret.MASK + "'"))
+            .map(statement ->
+                statement.replaceFirst("(?s) PASSWORD +E?'.*", " PASSWORD '" + Secret.MASK + "'"))
             .toList());
   }
 }

@@ -47,10 +47,9 @@ record PostgresUserPrivileges(Optional<String> table, List<String> names) {
   PostgresSetting setting(String database, String user) {
     String list =
         table
-            .map(
-                _ ->
-                    "SELECT relacl FROM pg_class c WHERE c.oid = %s::regclass"
-                        .formatted(literal(qualified())))
+            .map(_ ->
+                "SELECT relacl FROM pg_class c WHERE c.oid = %s::regclass"
+                    .formatted(literal(qualified())))
             .orElse("SELECT datacl FROM pg_database WHERE datname = current_database()");
     return new PostgresSetting(
         "privileges on " + table.orElse(database),

@@ -132,26 +132,24 @@ public final class PostgresqlDbModule
     List<PostgresSetting> locale() {
       return Stream.concat(
               localeProvider.stream()
-                  .map(
-                      provider ->
-                          new PostgresSetting(
-                              "locale_provider",
-                              provider,
-                              "coalesce(to_jsonb(pg_database) ->> 'datlocprovider', 'c') = "
-                                  + literal(
-                                      provider.equalsIgnoreCase("libc")
-                                          ? "c"
-                                          : provider.substring(0, 1).toLowerCase(Locale.ROOT)),
-                              "")),
+                  .map(provider ->
+                      new PostgresSetting(
+                          "locale_provider",
+                          provider,
+                          "coalesce(to_jsonb(pg_database) ->> 'datlocprovider', 'c') = "
+                              + literal(
+                                  provider.equalsIgnoreCase("libc")
+                                      ? "c"
+                                      : provider.substring(0, 1).toLowerCase(Locale.ROOT)),
+                          "")),
               icuLocale.stream()
-                  .map(
-                      locale ->
-                          new PostgresSetting(
-                              "icu_locale",
-                              locale,
-                              "lower(translate(coalesce(to_jsonb(pg_database) ->> 'daticulocale', to_jsonb(pg_database) ->> 'datlocale'), '_', '-')) = "
-                                  + literal(locale.toLowerCase(Locale.ROOT).replace('_', '-')),
-                              "")))
+                  .map(locale ->
+                      new PostgresSetting(
+                          "icu_locale",
+                          locale,
+                          "lower(translate(coalesce(to_jsonb(pg_database) ->> 'daticulocale', to_jsonb(pg_database) ->> 'datlocale'), '_', '-')) = "
+                              + literal(locale.toLowerCase(Locale.ROOT).replace('_', '-')),
+                          "")))
           .toList();
     }
 
@@ -159,19 +157,17 @@ public final class PostgresqlDbModule
       String object = "DATABASE " + quoted(name);
       return Stream.concat(
               comment.stream()
-                  .map(
-                      text ->
-                          PostgresSetting.comment(
-                              text, object, "shobj_description(oid, 'pg_database')")),
+                  .map(text ->
+                      PostgresSetting.comment(
+                          text, object, "shobj_description(oid, 'pg_database')")),
               tablespace.stream()
-                  .map(
-                      space ->
-                          new PostgresSetting(
-                              "tablespace",
-                              space,
-                              "dattablespace = (SELECT t.oid FROM pg_tablespace t WHERE spcname = %s)"
-                                  .formatted(literal(space)),
-                              "ALTER %s SET TABLESPACE %s".formatted(object, quoted(space)))))
+                  .map(space ->
+                      new PostgresSetting(
+                          "tablespace",
+                          space,
+                          "dattablespace = (SELECT t.oid FROM pg_tablespace t WHERE spcname = %s)"
+                              .formatted(literal(space)),
+                          "ALTER %s SET TABLESPACE %s".formatted(object, quoted(space)))))
           .toList();
     }
 
@@ -247,10 +243,9 @@ public final class PostgresqlDbModule
     // The server knows the other names of an encoding, such as UNICODE.
     String encoding =
         spec.encoding()
-            .map(
-                name ->
-                    "CASE encoding WHEN pg_char_to_encoding(%1$s) THEN %1$s ELSE pg_encoding_to_char(encoding) END"
-                        .formatted(literal(name)))
+            .map(name ->
+                "CASE encoding WHEN pg_char_to_encoding(%1$s) THEN %1$s ELSE pg_encoding_to_char(encoding) END"
+                    .formatted(literal(name)))
             .orElse("pg_encoding_to_char(encoding)");
     return Probe.combine(
         Probe.output(
@@ -340,12 +335,11 @@ public final class PostgresqlDbModule
                     : List.of("pg_restore"));
     spec.sessionRole()
         .filter(role -> !role.isEmpty())
-        .ifPresent(
-            role ->
-                words.addAll(
-                    words.getFirst().equals("psql")
-                        ? List.of("-c", "SET ROLE " + quoted(role), "-f", "-")
-                        : List.of("--role=" + role)));
+        .ifPresent(role ->
+            words.addAll(
+                words.getFirst().equals("psql")
+                    ? List.of("-c", "SET ROLE " + quoted(role), "-f", "-")
+                    : List.of("--role=" + role)));
     Stream.concat(spec.targetOpts().stream(), spec.dumpExtraArgs().filter(_ -> dumps).stream())
         .map(QuotedWords::split)
         .forEach(words::addAll);

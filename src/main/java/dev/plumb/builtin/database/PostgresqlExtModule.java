@@ -62,10 +62,9 @@ public final class PostgresqlExtModule
 
     List<PostgresSetting> settings() {
       return comment.stream()
-          .map(
-              text ->
-                  PostgresSetting.comment(
-                      text, "EXTENSION " + quoted(name), "obj_description(oid, 'pg_extension')"))
+          .map(text ->
+              PostgresSetting.comment(
+                  text, "EXTENSION " + quoted(name), "obj_description(oid, 'pg_extension')"))
           .toList();
     }
 

@@ -226,19 +226,17 @@ public final class PostgresqlPrivsModule
       if (type == Type.DEFAULT_PRIVS) {
         return objs.stream()
             .map(kind -> kind.toUpperCase(Locale.ROOT))
-            .flatMap(
-                kind ->
-                    kind.equals("ALL_DEFAULT")
-                        ? Stream.of("TABLES", "SEQUENCES", "FUNCTIONS", "TYPES")
-                        : Stream.of(kind))
+            .flatMap(kind ->
+                kind.equals("ALL_DEFAULT")
+                    ? Stream.of("TABLES", "SEQUENCES", "FUNCTIONS", "TYPES")
+                    : Stream.of(kind))
             // As in Ansible, the task replaces the defaults of its roles.
-            .map(
-                kind ->
-                    "%s REVOKE ALL ON %s FROM %s".formatted(defaults(kind), kind, names(to))
-                        + (grants
-                            ? ";\n%s GRANT %s ON %s%s%s"
-                                .formatted(defaults(kind), what, kind, roles, option)
-                            : ""))
+            .map(kind ->
+                "%s REVOKE ALL ON %s FROM %s".formatted(defaults(kind), kind, names(to))
+                    + (grants
+                        ? ";\n%s GRANT %s ON %s%s%s"
+                            .formatted(defaults(kind), what, kind, roles, option)
+                        : ""))
             .collect(Collectors.joining(";\n"));
       }
       String statement =
@@ -275,15 +273,14 @@ public final class PostgresqlPrivsModule
                   "pg_tablespace spcacl",
                   "pg_foreign_data_wrapper fdwacl",
                   "pg_foreign_server srvacl")
-              .map(
-                  column -> {
-                    String[] parts = column.split(" ");
-                    return "SELECT '%1$s ' || t.%3$s || ' ' || t.%2$s::text AS entry FROM %1$s t WHERE t.%2$s IS NOT NULL"
-                        .formatted(
-                            parts[0],
-                            parts[1],
-                            parts[0].equals("pg_attribute") ? "attrelid || '.' || attnum" : "oid");
-                  })
+              .map(column -> {
+                String[] parts = column.split(" ");
+                return "SELECT '%1$s ' || t.%3$s || ' ' || t.%2$s::text AS entry FROM %1$s t WHERE t.%2$s IS NOT NULL"
+                    .formatted(
+                        parts[0],
+                        parts[1],
+                        parts[0].equals("pg_attribute") ? "attrelid || '.' || attnum" : "oid");
+              })
               .collect(Collectors.joining(" UNION ALL "))
           // A row of these gets a new oid when it is replaced.
           + " UNION ALL SELECT concat_ws(' ', 'default', defaclrole, defaclnamespace, defaclobjtype, unnest(defaclacl)) FROM pg_default_acl"
@@ -316,10 +313,9 @@ public final class PostgresqlPrivsModule
         footprint(spec)
             .with(
                 spec.roles().stream()
-                    .map(
-                        role ->
-                            ResourceUse.of(
-                                ResourceUse.Access.NEEDS, Resource.of("PostgreSQL role", role))));
+                    .map(role ->
+                        ResourceUse.of(
+                            ResourceUse.Access.NEEDS, Resource.of("PostgreSQL role", role))));
     // An extension brings tables and functions.
     return spec.objs().contains(ALL_IN_SCHEMA)
         ? all.reads(Resource.all("PostgreSQL extension"))
@@ -336,13 +332,12 @@ public final class PostgresqlPrivsModule
             : LISTS;
     String trial = String.join(";\n", "BEGIN", lists, spec.statements(), lists, "ROLLBACK");
     return Probe.output(spec.login().psql(spec.database(), trial))
-        .flatMap(
-            out -> {
-              List<String> digests = out.lines().toList();
-              return digests.size() == 2
-                  ? Reading.of(digests.getFirst().equals(digests.getLast()))
-                  : Reading.unreadable("psql printed something that plumb does not know: " + out);
-            });
+        .flatMap(out -> {
+          List<String> digests = out.lines().toList();
+          return digests.size() == 2
+              ? Reading.of(digests.getFirst().equals(digests.getLast()))
+              : Reading.unreadable("psql printed something that plumb does not know: " + out);
+        });
   }
 
   @Override

@@ -67,18 +67,16 @@ public final class PostgresqlSchemaModule
       String object = "SCHEMA " + quoted(name);
       return Stream.concat(
               owner.stream()
-                  .map(
-                      role ->
-                          new PostgresSetting(
-                              "owner",
-                              role,
-                              "pg_get_userbyid(nspowner) = " + literal(role),
-                              "ALTER %s OWNER TO %s".formatted(object, quoted(role)))),
+                  .map(role ->
+                      new PostgresSetting(
+                          "owner",
+                          role,
+                          "pg_get_userbyid(nspowner) = " + literal(role),
+                          "ALTER %s OWNER TO %s".formatted(object, quoted(role)))),
               comment.stream()
-                  .map(
-                      text ->
-                          PostgresSetting.comment(
-                              text, object, "obj_description(oid, 'pg_namespace')")))
+                  .map(text ->
+                      PostgresSetting.comment(
+                          text, object, "obj_description(oid, 'pg_namespace')")))
           .toList();
     }
 

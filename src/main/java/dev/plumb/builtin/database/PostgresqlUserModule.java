@@ -160,18 +160,16 @@ public final class PostgresqlUserModule
                     ""));
       }
       List<PostgresSetting> settings = new ArrayList<>();
-      comment.ifPresent(
-          text ->
-              settings.add(
-                  PostgresSetting.comment(text, object, "shobj_description(oid, 'pg_authid')")));
-      expires.ifPresent(
-          time ->
-              settings.add(
-                  new PostgresSetting(
-                      "expires",
-                      time,
-                      "rolvaliduntil = %s::timestamptz".formatted(literal(time)),
-                      "ALTER %s VALID UNTIL %s".formatted(object, literal(time)))));
+      comment.ifPresent(text ->
+          settings.add(
+              PostgresSetting.comment(text, object, "shobj_description(oid, 'pg_authid')")));
+      expires.ifPresent(time ->
+          settings.add(
+              new PostgresSetting(
+                  "expires",
+                  time,
+                  "rolvaliduntil = %s::timestamptz".formatted(literal(time)),
+                  "ALTER %s VALID UNTIL %s".formatted(object, literal(time)))));
       if (!configuration.isEmpty() || resetUnspecifiedConfiguration) {
         settings.add(parameters(object));
       }
@@ -188,23 +186,21 @@ public final class PostgresqlUserModule
                   : List.of());
       List<String> entries = new ArrayList<>();
       new TreeMap<>(configuration)
-          .forEach(
-              (parameter, value) -> {
-                Stream<String> items =
-                    quoteConfigurationValues.orElse(true)
-                        ? Stream.of(value)
-                        : Stream.of(value.split(","))
-                            .map(item -> item.strip().replaceAll("^['\"]|['\"]$", ""));
-                statements.add(
-                    "ALTER %s SET %s TO %s"
-                        .formatted(
-                            object,
-                            parameter,
-                            items.map(PostgresLogin::literal).collect(Collectors.joining(", "))));
-                entries.add(
-                    literal(
-                        parameter.toLowerCase(Locale.ROOT) + "=" + value.replaceAll("[\"' ]", "")));
-              });
+          .forEach((parameter, value) -> {
+            Stream<String> items =
+                quoteConfigurationValues.orElse(true)
+                    ? Stream.of(value)
+                    : Stream.of(value.split(","))
+                        .map(item -> item.strip().replaceAll("^['\"]|['\"]$", ""));
+            statements.add(
+                "ALTER %s SET %s TO %s"
+                    .formatted(
+                        object,
+                        parameter,
+                        items.map(PostgresLogin::literal).collect(Collectors.joining(", "))));
+            entries.add(
+                literal(parameter.toLowerCase(Locale.ROOT) + "=" + value.replaceAll("[\"' ]", "")));
+          });
       String stored =
           "ARRAY(SELECT lower(split_part(c, '=', 1)) || translate(substr(c, strpos(c, '=')), '\"'' ', '') FROM unnest(rolconfig) c)";
       String desired = "ARRAY[%s]::text[]".formatted(String.join(", ", entries));
@@ -231,10 +227,9 @@ public final class PostgresqlUserModule
       for (String written : roleAttrFlags) {
         String flag = written.strip().toUpperCase(Locale.ROOT);
         if (flag.matches("SUPERUSER|CREATEROLE|CREATEDB|REPLICATION|BYPASSRLS")
-            && effects.has(
-                change ->
-                    change.property().matches("user|flags")
-                        && !List.of(change.before().split(" ")).contains(flag))) {
+            && effects.has(change ->
+                change.property().matches("user|flags")
+                    && !List.of(change.before().split(" ")).contains(flag))) {
           effects.gives(name, flag);
         }
       }
@@ -294,13 +289,12 @@ public final class PostgresqlUserModule
                 spec::psql),
             (row, differing) ->
                 parse(spec, row)
-                    .map(
-                        role ->
-                            new DatabaseRole(
-                                role.flags(),
-                                role.limit(),
-                                role.hasPassword(),
-                                row.endsWith("|********") ? with(differing, HIDDEN) : differing)));
+                    .map(role ->
+                        new DatabaseRole(
+                            role.flags(),
+                            role.limit(),
+                            role.hasPassword(),
+                            row.endsWith("|********") ? with(differing, HIDDEN) : differing)));
   }
 
   private static Set<String> with(Set<String> names, String name) {
@@ -311,13 +305,12 @@ public final class PostgresqlUserModule
   public Plan<Optional<DatabaseRole>> recheck(Spec spec, Optional<DatabaseRole> after) {
     return plan(
         spec,
-        after.map(
-            role ->
-                new DatabaseRole(
-                    role.flags(),
-                    role.limit(),
-                    role.hasPassword() || role.differing().contains(HIDDEN),
-                    role.differing())));
+        after.map(role ->
+            new DatabaseRole(
+                role.flags(),
+                role.limit(),
+                role.hasPassword() || role.differing().contains(HIDDEN),
+                role.differing())));
   }
 
   static Optional<DatabaseRole> parse(Spec spec, String row) {
@@ -337,11 +330,10 @@ public final class PostgresqlUserModule
         spec.password()
             .filter(_ -> !spec.noPasswordChanges())
             // An empty password removes the password.
-            .map(
-                password ->
-                    password.reveal().isEmpty()
-                        ? stored.isEmpty()
-                        : PostgresPassword.matches(password.reveal(), spec.name(), stored))
+            .map(password ->
+                password.reveal().isEmpty()
+                    ? stored.isEmpty()
+                    : PostgresPassword.matches(password.reveal(), spec.name(), stored))
             .orElse(true);
     return Optional.of(new DatabaseRole(flags, Integer.parseInt(fields[column]), same));
   }

@@ -89,9 +89,8 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
       effects.addIf(
           state == Presence.PRESENT
               && force
-              && effects.has(
-                  change ->
-                      change.property().equals("file system") && !change.before().equals("none")),
+              && effects.has(change ->
+                  change.property().equals("file system") && !change.before().equals("none")),
           HostEffect.Kind.REPLACE,
           what);
     }

@@ -72,10 +72,8 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
       effects.removesIf(state == Presence.ABSENT, "volume group " + vg);
       effects
           .changes(change -> state == Presence.PRESENT && change.after().equals("absent"))
-          .forEach(
-              change ->
-                  effects.add(
-                      HostEffect.Kind.REMOVE, change.property() + " from volume group " + vg));
+          .forEach(change ->
+              effects.add(HostEffect.Kind.REMOVE, change.property() + " from volume group " + vg));
     }
   }
 
@@ -136,20 +134,17 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
   public Plan<State> plan(Spec spec, State state) {
     return state
         .lvm()
-        .plan(
-            found ->
-                found
-                    .group(spec.vg())
-                    .map(
-                        _ ->
-                            spec.state() == Presence.ABSENT
-                                ? remove(spec, found)
-                                : change(spec, found, state.devices()))
-                    .orElseGet(
-                        () ->
-                            spec.state() == Presence.ABSENT
-                                ? Plan.inSync()
-                                : create(spec, found, state.devices())))
+        .plan(found ->
+            found
+                .group(spec.vg())
+                .map(_ ->
+                    spec.state() == Presence.ABSENT
+                        ? remove(spec, found)
+                        : change(spec, found, state.devices()))
+                .orElseGet(() ->
+                    spec.state() == Presence.ABSENT
+                        ? Plan.inSync()
+                        : create(spec, found, state.devices())))
         .map(lvm -> new State(lvm, state.devices()));
   }
 

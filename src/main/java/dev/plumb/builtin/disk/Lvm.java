@@ -75,31 +75,28 @@ sealed interface Lvm {
     }
     return new Found(
         groups.get().stream()
-            .map(
-                vg ->
-                    new Group(
-                        vg.text("vg_name"),
-                        vg.number("vg_size"),
-                        vg.number("vg_free"),
-                        vg.number("vg_extent_size")))
+            .map(vg ->
+                new Group(
+                    vg.text("vg_name"),
+                    vg.number("vg_size"),
+                    vg.number("vg_free"),
+                    vg.number("vg_extent_size")))
             .toList(),
         devices.get().stream()
-            .map(
-                pv ->
-                    new Device(
-                        pv.text("pv_name"),
-                        pv.text("vg_name"),
-                        pv.number("pv_used"),
-                        pv.number("dev_size") - pv.number("pe_start") - pv.number("pv_size")))
+            .map(pv ->
+                new Device(
+                    pv.text("pv_name"),
+                    pv.text("vg_name"),
+                    pv.number("pv_used"),
+                    pv.number("dev_size") - pv.number("pe_start") - pv.number("pv_size")))
             .toList(),
         volumes.get().stream()
-            .map(
-                lv ->
-                    new Volume(
-                        lv.text("vg_name"),
-                        lv.text("lv_name"),
-                        lv.number("lv_size"),
-                        !lv.text("lv_attr").matches("....[-X].*")))
+            .map(lv ->
+                new Volume(
+                    lv.text("vg_name"),
+                    lv.text("lv_name"),
+                    lv.number("lv_size"),
+                    !lv.text("lv_attr").matches("....[-X].*")))
             .toList());
   }
 

@@ -113,10 +113,9 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
       effects.removesIf(
           shrink
               && force
-              && effects.has(
-                  change ->
-                      change.property().equals("size")
-                          && mebibytes(change.after()) < mebibytes(change.before())),
+              && effects.has(change ->
+                  change.property().equals("size")
+                      && mebibytes(change.after()) < mebibytes(change.before())),
           "the end of " + volume);
     }
 
@@ -162,23 +161,22 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
 
   @Override
   public Plan<Lvm> plan(Spec spec, Lvm lvm) {
-    return lvm.plan(
-        found -> {
-          Optional<Group> group = found.group(spec.vg());
-          Optional<Volume> volume = volume(found, spec.vg(), spec.name());
-          if (spec.state() == Presence.ABSENT) {
-            return volume.isEmpty() ? Plan.inSync() : remove(spec);
-          }
-          if (group.isEmpty()) {
-            return Plan.blocked(
-                "Volume group does not exist",
-                "There is no volume group %s on the host. A task before this one can create it, with module lvg."
-                    .formatted(spec.vg()));
-          }
-          return volume.isPresent()
-              ? change(spec, group.get(), volume.get())
-              : create(spec, found, group.get());
-        });
+    return lvm.plan(found -> {
+      Optional<Group> group = found.group(spec.vg());
+      Optional<Volume> volume = volume(found, spec.vg(), spec.name());
+      if (spec.state() == Presence.ABSENT) {
+        return volume.isEmpty() ? Plan.inSync() : remove(spec);
+      }
+      if (group.isEmpty()) {
+        return Plan.blocked(
+            "Volume group does not exist",
+            "There is no volume group %s on the host. A task before this one can create it, with module lvg."
+                .formatted(spec.vg()));
+      }
+      return volume.isPresent()
+          ? change(spec, group.get(), volume.get())
+          : create(spec, found, group.get());
+    });
   }
 
   private static Optional<Volume> volume(Lvm.Found found, String group, String name) {

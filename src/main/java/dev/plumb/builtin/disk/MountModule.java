@@ -299,13 +299,12 @@ public final class MountModule
         .entries().stream()
             .limit(1)
             .flatMap(listed -> found.mounted().kept(spec.entry(), listed).stream())
-            .map(
-                kept ->
-                    Diagnostic.warning(
-                        "Edit waits for the next mount",
-                        Place.NONE,
-                        "%s is mounted, and can keep its former %s until it is mounted again. plumb does not unmount it, because that could lose data."
-                            .formatted(spec.path(), kept)))
+            .map(kept ->
+                Diagnostic.warning(
+                    "Edit waits for the next mount",
+                    Place.NONE,
+                    "%s is mounted, and can keep its former %s until it is mounted again. plumb does not unmount it, because that could lose data."
+                        .formatted(spec.path(), kept)))
             .toList();
   }
 
@@ -394,12 +393,10 @@ public final class MountModule
   @Override
   public List<Lines> lines(Spec spec, Found found, Change change) {
     return ShowsLines.written(change).stream()
-        .<Lines>map(
-            file ->
-                file instanceof Lines.Written(var path, Content.Inline(var text))
-                        && !spec.optsNoLog()
-                    ? new Lines.Edited(path.value(), found.fstab(), text)
-                    : new Lines.None("the task has opts_no_log"))
+        .<Lines>map(file ->
+            file instanceof Lines.Written(var path, Content.Inline(var text)) && !spec.optsNoLog()
+                ? new Lines.Edited(path.value(), found.fstab(), text)
+                : new Lines.None("the task has opts_no_log"))
         .toList();
   }
 }

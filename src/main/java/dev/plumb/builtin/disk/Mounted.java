@@ -129,24 +129,22 @@ record Mounted(String realPath, Source source, List<MountEntry> stack) {
     List<String> actual = List.of(top.options().split(","));
     List<String> desired =
         Stream.of(options.split(","))
-            .flatMap(
-                option ->
-                    switch (option) {
-                      case "user", "users" -> Stream.of("noexec", "nosuid", "nodev");
-                      case "owner", "group" -> Stream.of("nosuid", "nodev");
-                      case "relatime", "strictatime" -> Stream.of("atime");
-                      default -> Stream.of(option);
-                    })
+            .flatMap(option ->
+                switch (option) {
+                  case "user", "users" -> Stream.of("noexec", "nosuid", "nodev");
+                  case "owner", "group" -> Stream.of("nosuid", "nodev");
+                  case "relatime", "strictatime" -> Stream.of("atime");
+                  default -> Stream.of(option);
+                })
             .toList();
     List<String> lacking = new ArrayList<>();
     new TreeMap<>(FLAGS)
-        .forEach(
-            (set, clear) -> {
-              int order = desired.lastIndexOf(set) - desired.lastIndexOf(clear);
-              if (order != 0 && (order > 0) != actual.contains(set)) {
-                lacking.add(order > 0 ? set : clear);
-              }
-            });
+        .forEach((set, clear) -> {
+          int order = desired.lastIndexOf(set) - desired.lastIndexOf(clear);
+          if (order != 0 && (order > 0) != actual.contains(set)) {
+            lacking.add(order > 0 ? set : clear);
+          }
+        });
     if (top.type().matches("iso9660|squashfs|erofs|cramfs")) {
       lacking.remove("rw");
     }

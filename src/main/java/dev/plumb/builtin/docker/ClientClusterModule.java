@@ -58,11 +58,9 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
       case ClusterPlan.Needed<T>(List<HostChange> changes, Map<HostName, T> expected) ->
           new ClusterPlan.Needed<>(
               changes.stream()
-                  .map(
-                      one ->
-                          new HostChange(
-                              one.host(),
-                              clients.apply(one.host()).appliedTo(one.change(), clients)))
+                  .map(one ->
+                      new HostChange(
+                          one.host(), clients.apply(one.host()).appliedTo(one.change(), clients)))
                   .toList(),
               expected);
       case ClusterPlan.Waiting<T>(HostName host, Step.Await condition, Diagnostic reason) ->

@@ -129,22 +129,21 @@ public record DockerClient(
     return change.as(
         change.property(),
         change.steps().stream()
-            .map(
-                step ->
-                    switch (step) {
-                      case Step.Run(Command command) -> new Step.Run(appliedTo(command));
-                      case Step.Await await -> appliedTo(await);
-                      case Step.Pipe(
-                              Command command,
-                              StreamSource.CommandOutput(HostName host, Command source)) ->
-                          new Step.Pipe(
-                              appliedTo(command),
-                              new StreamSource.CommandOutput(
-                                  host, clients.apply(host).appliedTo(source)));
-                      case Step.Pipe(Command command, StreamSource source) ->
-                          new Step.Pipe(appliedTo(command), source);
-                      default -> step;
-                    })
+            .map(step ->
+                switch (step) {
+                  case Step.Run(Command command) -> new Step.Run(appliedTo(command));
+                  case Step.Await await -> appliedTo(await);
+                  case Step.Pipe(
+                          Command command,
+                          StreamSource.CommandOutput(HostName host, Command source)) ->
+                      new Step.Pipe(
+                          appliedTo(command),
+                          new StreamSource.CommandOutput(
+                              host, clients.apply(host).appliedTo(source)));
+                  case Step.Pipe(Command command, StreamSource source) ->
+                      new Step.Pipe(appliedTo(command), source);
+                  default -> step;
+                })
             .toList());
   }
 

@@ -26,24 +26,22 @@ final class KernelFacts {
     facts.put("apparmor", Value.object("status", host.has("apparmor") ? "enabled" : "disabled"));
     facts.put("is_chroot", Value.bool(host.has("chroot")));
     host.file("/proc/uptime")
-        .ifPresent(
-            line ->
-                facts.put(
-                    "uptime_seconds", Value.number(FactSections.number(line.split("\\.")[0], 0))));
+        .ifPresent(line ->
+            facts.put(
+                "uptime_seconds", Value.number(FactSections.number(line.split("\\.")[0], 0))));
     host.file("/proc/loadavg")
         .filter(line -> line.matches("(\\d+\\.\\d+ ){3}.*"))
         .map(FactSections::words)
-        .ifPresent(
-            load ->
-                facts.put(
-                    "loadavg",
-                    Value.object(
-                        "1m",
-                        decimal(load.get(0)),
-                        "5m",
-                        decimal(load.get(1)),
-                        "15m",
-                        decimal(load.get(2)))));
+        .ifPresent(load ->
+            facts.put(
+                "loadavg",
+                Value.object(
+                    "1m",
+                    decimal(load.get(0)),
+                    "5m",
+                    decimal(load.get(1)),
+                    "15m",
+                    decimal(load.get(2)))));
     capabilities(host.first("capabilities"), facts);
     return facts;
   }
@@ -59,22 +57,20 @@ final class KernelFacts {
         .matcher(line)
         .results()
         .map(word -> word.group().split("=", 2))
-        .forEach(
-            pair ->
-                values
-                    .computeIfAbsent(pair[0], _ -> new ArrayList<>())
-                    .add(pair.length == 2 ? Value.text(pair[1]) : Value.bool(true)));
+        .forEach(pair ->
+            values
+                .computeIfAbsent(pair[0], _ -> new ArrayList<>())
+                .add(pair.length == 2 ? Value.text(pair[1]) : Value.bool(true)));
     Map<String, Value> last = new LinkedHashMap<>();
     Map<String, Value> all = new LinkedHashMap<>();
-    values.forEach(
-        (name, given) -> {
-          last.put(name, given.getLast());
-          all.put(
-              name,
-              given.size() == 1 || given.getLast() instanceof Value.Bool
-                  ? given.getLast()
-                  : Value.list(given));
-        });
+    values.forEach((name, given) -> {
+      last.put(name, given.getLast());
+      all.put(
+          name,
+          given.size() == 1 || given.getLast() instanceof Value.Bool
+              ? given.getLast()
+              : Value.list(given));
+    });
     facts.put("cmdline", Value.map(last));
     facts.put("proc_cmdline", Value.map(all));
   }

@@ -26,21 +26,20 @@ final class LocalFacts {
   static Value of(FactSections host) {
     Map<String, Value> facts = new TreeMap<>();
     host.lines()
-        .forEach(
-            (section, lines) -> {
-              if (section.startsWith("local ")) {
-                String path = section.substring("local ".length());
-                String name =
-                    path.substring(path.lastIndexOf('/') + 1, path.length() - ".fact".length());
-                String failure = host.first("failed " + path);
-                facts.put(
-                    name,
-                    failure.isEmpty()
-                        ? parse(path, lines)
-                        : Value.text(
-                            "Failure executing fact script (%s), rc: %s".formatted(path, failure)));
-              }
-            });
+        .forEach((section, lines) -> {
+          if (section.startsWith("local ")) {
+            String path = section.substring("local ".length());
+            String name =
+                path.substring(path.lastIndexOf('/') + 1, path.length() - ".fact".length());
+            String failure = host.first("failed " + path);
+            facts.put(
+                name,
+                failure.isEmpty()
+                    ? parse(path, lines)
+                    : Value.text(
+                        "Failure executing fact script (%s), rc: %s".formatted(path, failure)));
+          }
+        });
     return Value.map(facts);
   }
 

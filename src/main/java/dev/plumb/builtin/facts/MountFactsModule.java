@@ -70,14 +70,13 @@ public final class MountFactsModule
     List<String> tables() {
       return (sources.isEmpty() ? List.of("all") : sources)
           .stream()
-              .flatMap(
-                  source ->
-                      switch (source) {
-                        case "all" -> Stream.of("/proc/mounts", "/etc/fstab");
-                        case "dynamic", "mount" -> Stream.of("/proc/mounts");
-                        case "static" -> Stream.of("/etc/fstab");
-                        default -> Stream.of(source);
-                      })
+              .flatMap(source ->
+                  switch (source) {
+                    case "all" -> Stream.of("/proc/mounts", "/etc/fstab");
+                    case "dynamic", "mount" -> Stream.of("/proc/mounts");
+                    case "static" -> Stream.of("/etc/fstab");
+                    default -> Stream.of(source);
+                  })
               .distinct()
               .toList();
     }

@@ -78,15 +78,11 @@ final class NetworkFacts {
     facts.put("interfaces", Value.texts(List.copyOf(interfaces.keySet())));
     List<String> all4 = new ArrayList<>();
     List<String> all6 = new ArrayList<>();
-    interfaces.forEach(
-        (name, one) -> {
-          facts.put(name.replaceAll("[^A-Za-z0-9_]", "_"), Value.map(facts(name, one)));
-          one.ipv4.stream()
-              .map(Address::address)
-              .filter(a -> !a.startsWith("127."))
-              .forEach(all4::add);
-          one.ipv6.stream().map(Address::address).filter(a -> !a.equals("::1")).forEach(all6::add);
-        });
+    interfaces.forEach((name, one) -> {
+      facts.put(name.replaceAll("[^A-Za-z0-9_]", "_"), Value.map(facts(name, one)));
+      one.ipv4.stream().map(Address::address).filter(a -> !a.startsWith("127.")).forEach(all4::add);
+      one.ipv6.stream().map(Address::address).filter(a -> !a.equals("::1")).forEach(all6::add);
+    });
     facts.put("all_ipv4_addresses", Value.texts(all4));
     facts.put("all_ipv6_addresses", Value.texts(all6));
     facts.put("default_ipv4", Value.map(defaultIpv4()));
@@ -126,13 +122,12 @@ final class NetworkFacts {
           "ipv6",
           Value.list(
               one.ipv6.stream()
-                  .map(
-                      a ->
-                          Value.map(
-                              Map.of(
-                                  "address", Value.text(a.address()),
-                                  "prefix", Value.text(String.valueOf(a.prefix())),
-                                  "scope", Value.text(a.scope()))))
+                  .map(a ->
+                      Value.map(
+                          Map.of(
+                              "address", Value.text(a.address()),
+                              "prefix", Value.text(String.valueOf(a.prefix())),
+                              "scope", Value.text(a.scope()))))
                   .toList()));
     }
     return facts;
@@ -257,26 +252,24 @@ final class NetworkFacts {
     Optional<String> source = after(words, "src");
     Map<String, Value> facts = new LinkedHashMap<>();
     interfaces.getOrDefault(device, new Interface()).ipv6.stream()
-        .filter(
-            address ->
-                source.map(address.address()::equals).orElse(address.scope().equals("global")))
+        .filter(address ->
+            source.map(address.address()::equals).orElse(address.scope().equals("global")))
         .findFirst()
-        .ifPresent(
-            address -> {
-              facts.putAll(
-                  Value.object(
-                          "address",
-                          address.address(),
-                          "prefix",
-                          String.valueOf(address.prefix()),
-                          "scope",
-                          address.scope(),
-                          "interface",
-                          device)
-                      .map());
-              after(words, "via").ifPresent(gateway -> facts.put("gateway", Value.text(gateway)));
-              facts.putAll(link(device));
-            });
+        .ifPresent(address -> {
+          facts.putAll(
+              Value.object(
+                      "address",
+                      address.address(),
+                      "prefix",
+                      String.valueOf(address.prefix()),
+                      "scope",
+                      address.scope(),
+                      "interface",
+                      device)
+                  .map());
+          after(words, "via").ifPresent(gateway -> facts.put("gateway", Value.text(gateway)));
+          facts.putAll(link(device));
+        });
     return facts;
   }
 }

@@ -45,9 +45,8 @@ public final class PackageFactsModule
       List<String> named =
           followed && !manager.isEmpty()
               ? manager.stream()
-                  .map(
-                      name ->
-                          name.toLowerCase(Locale.ROOT).replaceFirst("^(dnf5?|yum|zypper)$", "rpm"))
+                  .map(name ->
+                      name.toLowerCase(Locale.ROOT).replaceFirst("^(dnf5?|yum|zypper)$", "rpm"))
                   .toList()
               : List.of("auto");
       Stream<String> usual =

@@ -38,16 +38,16 @@ public final class ServiceFactsModule
       "# service --status-all\n"
           + InitSystem.DETECT
           + """
-  [ -z "$init" ] || exit 0
-  systemctl list-unit-files --type=service --no-legend --no-pager | while read -r name status _; do
-    case $name:$status in
-      *@.service:*) echo "unit $name unknown" ;;
-      *:alias) echo "unit $name $(systemctl is-active -- "$name")" ;;
-    esac
-  done
-  [ -d /etc/init.d ] && command -v service >/dev/null && ! command -v chkconfig >/dev/null || exit 0
-  service --status-all
-  """;
+          [ -z "$init" ] || exit 0
+          systemctl list-unit-files --type=service --no-legend --no-pager | while read -r name status _; do
+            case $name:$status in
+              *@.service:*) echo "unit $name unknown" ;;
+              *:alias) echo "unit $name $(systemctl is-active -- "$name")" ;;
+            esac
+          done
+          [ -d /etc/init.d ] && command -v service >/dev/null && ! command -v chkconfig >/dev/null || exit 0
+          service --status-all
+          """;
 
   /** An alias or a template, which systemd does not list among its units. */
   private static final Pattern UNLISTED = Pattern.compile("(?m)^unit (\\S+) (\\S+)$");
@@ -116,14 +116,13 @@ public final class ServiceFactsModule
   @Override
   public List<Diagnostic> warnings(Spec spec, Found found) {
     return found.failure().stream()
-        .map(
-            why ->
-                Diagnostic.warning(
-                    "Init scripts not listed",
-                    Place.NONE,
-                    ("\"service --status-all\" failed, so the facts may have only the units of systemd. "
-                            + why)
-                        .strip()))
+        .map(why ->
+            Diagnostic.warning(
+                "Init scripts not listed",
+                Place.NONE,
+                ("\"service --status-all\" failed, so the facts may have only the units of systemd. "
+                        + why)
+                    .strip()))
         .toList();
   }
 
@@ -132,26 +131,24 @@ public final class ServiceFactsModule
     STATUS
         .matcher(statuses)
         .results()
-        .forEach(
-            line ->
-                all.put(
+        .forEach(line ->
+            all.put(
+                line.group(2),
+                Value.object(
+                    "name",
                     line.group(2),
-                    Value.object(
-                        "name",
-                        line.group(2),
-                        "state",
-                        line.group(1).equals("+") ? "running" : "stopped",
-                        "source",
-                        "sysv")));
+                    "state",
+                    line.group(1).equals("+") ? "running" : "stopped",
+                    "source",
+                    "sysv")));
     all.putAll(units);
     UNLISTED
         .matcher(statuses)
         .results()
-        .forEach(
-            line ->
-                all.computeIfPresent(
-                    line.group(1),
-                    (_, unit) -> Value.Entries.merge(unit, Value.object("state", line.group(2)))));
+        .forEach(line ->
+            all.computeIfPresent(
+                line.group(1),
+                (_, unit) -> Value.Entries.merge(unit, Value.object("state", line.group(2)))));
     return all;
   }
 
@@ -204,10 +201,9 @@ public final class ServiceFactsModule
       }
     }
     Map<String, Value> services = new LinkedHashMap<>();
-    states.forEach(
-        (name, state) ->
-            services.put(
-                name, service(name, state, statuses.getOrDefault(name, "unknown"), "systemd")));
+    states.forEach((name, state) ->
+        services.put(
+            name, service(name, state, statuses.getOrDefault(name, "unknown"), "systemd")));
     return services;
   }
 

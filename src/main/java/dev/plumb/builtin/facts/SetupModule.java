@@ -71,11 +71,8 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
       }
       return filter.isEmpty()
           || filter.stream()
-              .map(
-                  text ->
-                      text.startsWith("ansible_") || text.startsWith("*")
-                          ? text
-                          : "ansible_" + text)
+              .map(text ->
+                  text.startsWith("ansible_") || text.startsWith("*") ? text : "ansible_" + text)
               .anyMatch(pattern -> Wildcards.compile(pattern).matcher(fact).matches());
     }
   }

@@ -184,10 +184,8 @@ final class StorageFacts {
     }
     Map<String, Value> physical = new TreeMap<>();
     rows("pvs", 4)
-        .forEach(
-            row ->
-                physical.put(
-                    row[0], Value.object("vg", row[1], "size_g", row[2], "free_g", row[3])));
+        .forEach(row ->
+            physical.put(row[0], Value.object("vg", row[1], "size_g", row[2], "free_g", row[3])));
     return Value.object("lvs", logical, "vgs", groups, "pvs", physical);
   }
 

@@ -56,19 +56,18 @@ final class SystemFacts {
   private static Value release(FactSections host) {
     Map<String, Value> lsb = new LinkedHashMap<>();
     HostFacts.release(host)
-        .forEach(
-            (name, value) -> {
-              switch (name) {
-                case "NAME" -> lsb.put("id", Value.text(value.split(" ")[0]));
-                case "VERSION_CODENAME" -> lsb.put("codename", Value.text(value));
-                case "PRETTY_NAME" -> lsb.put("description", Value.text(value));
-                case "VERSION_ID" -> {
-                  lsb.put("release", Value.text(value));
-                  lsb.put("major_release", Value.text(value.split("\\.")[0]));
-                }
-                default -> {}
-              }
-            });
+        .forEach((name, value) -> {
+          switch (name) {
+            case "NAME" -> lsb.put("id", Value.text(value.split(" ")[0]));
+            case "VERSION_CODENAME" -> lsb.put("codename", Value.text(value));
+            case "PRETTY_NAME" -> lsb.put("description", Value.text(value));
+            case "VERSION_ID" -> {
+              lsb.put("release", Value.text(value));
+              lsb.put("major_release", Value.text(value.split("\\.")[0]));
+            }
+            default -> {}
+          }
+        });
     return Value.map(lsb);
   }
 
@@ -109,10 +108,8 @@ final class SystemFacts {
         case "options" -> {
           values.stream()
               .map(option -> option.split(":", 2))
-              .forEach(
-                  pair ->
-                      options.put(
-                          pair[0], pair.length == 2 ? Value.text(pair[1]) : Value.bool(true)));
+              .forEach(pair ->
+                  options.put(pair[0], pair.length == 2 ? Value.text(pair[1]) : Value.bool(true)));
           dns.put("options", Value.map(options));
         }
         default -> {}

@@ -100,13 +100,12 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
     /** The entry as setfacl reads it; without permissions to remove it. */
     String text() {
       String parts =
-          entry.orElseGet(
-              () ->
-                  etype.orElseThrow().name().toLowerCase(Locale.ROOT)
-                      + ":"
-                      + entity.strip()
-                      + ":"
-                      + permissions.orElse(""));
+          entry.orElseGet(() ->
+              etype.orElseThrow().name().toLowerCase(Locale.ROOT)
+                  + ":"
+                  + entity.strip()
+                  + ":"
+                  + permissions.orElse(""));
       String whole = isDefault && !parts.startsWith("d") ? "default:" + parts : parts;
       return state == State.ABSENT ? whole.replaceFirst("(:[^:]*):[rwxX0-7-]*$", "$1") : whole;
     }

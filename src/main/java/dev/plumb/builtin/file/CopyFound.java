@@ -88,17 +88,14 @@ record CopyFound(
             FileEntry.probeFollowingLinks(dest.value())
                 .map(entry -> entry instanceof FileEntry.Directory),
             spec.src()
-                .map(
-                    src ->
-                        TargetFile.probe(dest.child(src.name()), spec.follow(), size)
-                            .map(Optional::of))
+                .map(src ->
+                    TargetFile.probe(dest.child(src.name()), spec.follow(), size).map(Optional::of))
                 .orElse(none),
             spec.src()
-                .flatMap(
-                    src ->
-                        src instanceof FileSource.OnHost(var path, boolean _)
-                            ? Optional.of(TargetFile.probe(path, true).map(Optional::of))
-                            : Optional.empty())
+                .flatMap(src ->
+                    src instanceof FileSource.OnHost(var path, boolean _)
+                        ? Optional.of(TargetFile.probe(path, true).map(Optional::of))
+                        : Optional.empty())
                 .orElse(none),
             CopyFound::new);
     if (spec.src().orElse(null) instanceof FileSource.Folder folder) {

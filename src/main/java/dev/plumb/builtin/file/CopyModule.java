@@ -85,13 +85,11 @@ public final class CopyModule
       return findings.with(source.path(), found.source().orElseThrow().finding());
     }
     return spec.src()
-        .flatMap(
-            src ->
-                found
-                    .inside()
-                    .map(
-                        inside ->
-                            findings.with(spec.dest().path().child(src.name()), inside.finding())))
+        .flatMap(src ->
+            found
+                .inside()
+                .map(inside ->
+                    findings.with(spec.dest().path().child(src.name()), inside.finding())))
         .orElse(findings);
   }
 
@@ -128,11 +126,10 @@ public final class CopyModule
         isFolder,
         found
             .inside()
-            .map(
-                inside ->
-                    isFolder
-                        ? inside.withDirectory(dest.child(spec.src().orElseThrow().name()), earlier)
-                        : inside),
+            .map(inside ->
+                isFolder
+                    ? inside.withDirectory(dest.child(spec.src().orElseThrow().name()), earlier)
+                    : inside),
         found.source(),
         found.below(),
         found.digests(),
@@ -162,10 +159,8 @@ public final class CopyModule
             .map(at -> new CopyFound(at, found.isFolder(), found.inside(), found.source()))
         : placing
             .plan(found.inside().orElseThrow(), spec.newParents())
-            .map(
-                inside ->
-                    new CopyFound(
-                        found.at(), found.isFolder(), Optional.of(inside), found.source()));
+            .map(inside ->
+                new CopyFound(found.at(), found.isFolder(), Optional.of(inside), found.source()));
   }
 
   @Override
@@ -212,11 +207,10 @@ public final class CopyModule
         ? upload.mode()
         : found
             .source()
-            .flatMap(
-                source ->
-                    source.entry() instanceof FileEntry.Present present
-                        ? Optional.of(present.attributes().mode())
-                        : Optional.empty())
+            .flatMap(source ->
+                source.entry() instanceof FileEntry.Present present
+                    ? Optional.of(present.attributes().mode())
+                    : Optional.empty())
             .orElse(Permissions.NEW_FILE);
   }
 
@@ -241,23 +235,21 @@ public final class CopyModule
       CopySpec spec, CopyFound found) {
     Optional<Content> sent =
         spec.src()
-            .flatMap(
-                src ->
-                    src instanceof FileSource.Upload(String _, Content content, var _)
-                        ? Optional.of(content)
-                        : Optional.empty())
+            .flatMap(src ->
+                src instanceof FileSource.Upload(String _, Content content, var _)
+                    ? Optional.of(content)
+                    : Optional.empty())
             .or(spec::content);
     return sent.isPresent()
         ? Optional.of(new FilePlacement.FromController(sent.get(), Optional.empty()))
         : spec.src()
-            .flatMap(
-                src ->
-                    src instanceof FileSource.OnHost(RemotePath path, boolean _)
-                        ? found
-                            .source()
-                            .flatMap(TargetFile::digest)
-                            .map(digest -> new FilePlacement.FromHost(path, digest))
-                        : Optional.empty());
+            .flatMap(src ->
+                src instanceof FileSource.OnHost(RemotePath path, boolean _)
+                    ? found
+                        .source()
+                        .flatMap(TargetFile::digest)
+                        .map(digest -> new FilePlacement.FromHost(path, digest))
+                    : Optional.empty());
   }
 
   private static Plan<CopyFound> missingSource(CopySpec spec, CopyFound found) {
@@ -277,14 +269,11 @@ public final class CopyModule
     Map<String, Value> result = spot.entry().result(path);
     result.putAll(found.digests());
     spec.src()
-        .ifPresent(
-            src ->
-                result.put(
-                    "src",
-                    Value.text(
-                        src instanceof FileSource.OnHost onHost
-                            ? onHost.path().value()
-                            : src.name())));
+        .ifPresent(src ->
+            result.put(
+                "src",
+                Value.text(
+                    src instanceof FileSource.OnHost onHost ? onHost.path().value() : src.name())));
     return result;
   }
 
@@ -322,19 +311,18 @@ public final class CopyModule
     Optional<FileMode> declared =
         spec.access().ofSource(Permissions.NEW_FILE).modeFor(Permissions.NEW_FILE, false);
     return spec.src()
-        .map(
-            source ->
-                switch (source) {
-                  case FileSource.Upload file ->
-                      new Hints(
-                          file.name(),
-                          declared
-                              .filter(_ -> !spec.access().preservesMode())
-                              .or(() -> Optional.of(file.mode())),
-                          declared.isPresent(),
-                          List.of());
-                  case FileSource.OnHost file -> new Hints(file.path().value(), declared);
-                  case FileSource.Folder _ -> new Hints("", declared);
-                });
+        .map(source ->
+            switch (source) {
+              case FileSource.Upload file ->
+                  new Hints(
+                      file.name(),
+                      declared
+                          .filter(_ -> !spec.access().preservesMode())
+                          .or(() -> Optional.of(file.mode())),
+                      declared.isPresent(),
+                      List.of());
+              case FileSource.OnHost file -> new Hints(file.path().value(), declared);
+              case FileSource.Folder _ -> new Hints("", declared);
+            });
   }
 }

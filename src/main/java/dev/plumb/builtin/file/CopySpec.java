@@ -161,10 +161,9 @@ record CopySpec(
         yield tree.entries().stream()
             .filter(FileTree.Entry.File.class::isInstance)
             .map(FileTree.Entry.File.class::cast)
-            .map(
-                file ->
-                    new Placed(
-                        file.path(), Optional.of(tree.name() + "/" + file.path()), file.content()))
+            .map(file ->
+                new Placed(
+                    file.path(), Optional.of(tree.name() + "/" + file.path()), file.content()))
             .toList();
       }
     };

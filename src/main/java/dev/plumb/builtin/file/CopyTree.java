@@ -73,13 +73,12 @@ record CopyTree(
   Probe<List<TargetFile>> probe() {
     return Probe.all(
         entries().stream()
-            .map(
-                entry ->
-                    TargetFile.probeIn(
-                        FOLDER,
-                        path(entry),
-                        entry instanceof FileTree.Entry.Folder
-                            || (spec.follow() && entry instanceof FileTree.Entry.File)))
+            .map(entry ->
+                TargetFile.probeIn(
+                    FOLDER,
+                    path(entry),
+                    entry instanceof FileTree.Entry.Folder
+                        || (spec.follow() && entry instanceof FileTree.Entry.File)))
             .toList());
   }
 

@@ -149,13 +149,12 @@ public final class FileModule
             .toList(),
         found
             .source()
-            .map(
-                target ->
-                    target instanceof FileEntry.Missing
-                            && needsOnlyTarget
-                            && earlier.provide(RemotePath.of(spec.linkTarget()))
-                        ? file
-                        : target),
+            .map(target ->
+                target instanceof FileEntry.Missing
+                        && needsOnlyTarget
+                        && earlier.provide(RemotePath.of(spec.linkTarget()))
+                    ? file
+                    : target),
         found.below(),
         found.isOccupied(),
         found.unsetTimes(),

@@ -202,9 +202,8 @@ record FileSpec(
     effects.addIf(
         (wanted == State.LINK || wanted == State.HARD)
             && force
-            && effects.has(
-                change ->
-                    change.property().equals("state") && change.before().matches("file|directory")),
+            && effects.has(change ->
+                change.property().equals("state") && change.before().matches("file|directory")),
         HostEffect.Kind.REPLACE,
         path + " by a link");
   }

@@ -39,11 +39,9 @@ final class FollowedLinks {
                 spec.group().map(UserName::value).orElse(""),
                 spec.mode().map(Object::toString).filter(mode -> mode.matches("\\d+")).orElse("")))
         .map(paths -> paths.lines().findFirst())
-        .map(
-            first ->
-                first.map(
-                    path ->
-                        "With \"recurse\", Ansible follows links out of %s, and so changes %s too; plumb does not. Add a task for that path, or set \"follow: false\"."
-                            .formatted(spec.path(), path)));
+        .map(first ->
+            first.map(path ->
+                "With \"recurse\", Ansible follows links out of %s, and so changes %s too; plumb does not. Add a task for that path, or set \"follow: false\"."
+                    .formatted(spec.path(), path)));
   }
 }

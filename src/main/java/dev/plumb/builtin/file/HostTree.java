@@ -48,10 +48,9 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
         .mode()
         .flatMap(ModeChange.Copied::change)
         .filter(_ -> !AnsibleRule.COPY_MODE_OF_TOP_DIRECTORY.appliesTo(spec.language()))
-        .filter(
-            mode ->
-                directoryMode().isPresent()
-                    || (mode.applyTo(Permissions.NEW_FOLDER, true).bits() & 0111) == 0);
+        .filter(mode ->
+            directoryMode().isPresent()
+                || (mode.applyTo(Permissions.NEW_FOLDER, true).bits() & 0111) == 0);
   }
 
   /** In Ansible, the directories of the copy have the modes of the source. */

@@ -47,14 +47,12 @@ public record ParentDirectories(List<Thing> things) {
   /** A link on the way belongs to the task that has made it. */
   private static Probe<Optional<Thing>> probe(RemotePath path) {
     return FileEntry.probe(path.value())
-        .map(
-            entry ->
-                Optional.of(entry.finding(""))
-                    .filter(
-                        found ->
-                            found.type() == Findings.Type.DIRECTORY
-                                || found.type() == Findings.Type.MISSING)
-                    .map(found -> PathThings.of(path, found)));
+        .map(entry ->
+            Optional.of(entry.finding(""))
+                .filter(found ->
+                    found.type() == Findings.Type.DIRECTORY
+                        || found.type() == Findings.Type.MISSING)
+                .map(found -> PathThings.of(path, found)));
   }
 
   /** Returns the permissions of new directories. The owner of a file does not get them. */

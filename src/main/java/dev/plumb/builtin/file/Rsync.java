@@ -182,9 +182,8 @@ record Rsync(SynchronizeModule.Spec spec) {
     String peer =
         spec.rsync()
             .peer()
-            .map(
-                name ->
-                    name.substring(options.setRemoteUser() ? 0 : name.lastIndexOf('@') + 1) + ":")
+            .map(name ->
+                name.substring(options.setRemoteUser() ? 0 : name.lastIndexOf('@') + 1) + ":")
             .orElse("");
     return rsync
         .add(

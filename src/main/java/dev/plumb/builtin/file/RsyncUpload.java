@@ -130,11 +130,10 @@ final class RsyncUpload {
     boolean omitsLinks = omits(spec.options().links());
     return listed.stream()
         .filter(entry -> !(omitsLinks && entry instanceof FileTree.Entry.Link))
-        .map(
-            entry ->
-                entry instanceof FileTree.Entry.File(String path, Content content, FileMode mode)
-                    ? new FileTree.Entry.File(path, content, flags.mode(mode, false))
-                    : entry)
+        .map(entry ->
+            entry instanceof FileTree.Entry.File(String path, Content content, FileMode mode)
+                ? new FileTree.Entry.File(path, content, flags.mode(mode, false))
+                : entry)
         .toList();
   }
 
@@ -250,12 +249,11 @@ final class RsyncUpload {
     listed.forEach(entry -> sent.addAll(List.of(entry.path(), path(entry))));
     Map<String, String> inside = new HashMap<>(host.filters().inside());
     filterFiles(spec.files())
-        .forEach(
-            (path, text) -> {
-              if (sent.contains(path) && (!spec.existingOnly() || inside.containsKey(path))) {
-                inside.put(path, text);
-              }
-            });
+        .forEach((path, text) -> {
+          if (sent.contains(path) && (!spec.existingOnly() || inside.containsKey(path))) {
+            inside.put(path, text);
+          }
+        });
     return host.surplus(
         sent::contains,
         new RsyncFilter(
@@ -367,12 +365,11 @@ final class RsyncUpload {
                 options.times(),
                 "rsync_path",
                 options.rsyncPath().isPresent()))
-        .forEach(
-            (name, isSet) -> {
-              if (isSet && !flags.has("--no-" + name)) {
-                ignored.add(name);
-              }
-            });
+        .forEach((name, isSet) -> {
+          if (isSet && !flags.has("--no-" + name)) {
+            ignored.add(name);
+          }
+        });
     if (ignored.isEmpty() || !(plan(found) instanceof Plan.Needed)) {
       return List.of();
     }

@@ -157,13 +157,12 @@ public final class SynchronizeModule
       effects.removesIf(deletes() && !effects.areKnown(), "files in " + dest);
       effects
           .changes(change -> change.after().equals("absent"))
-          .forEach(
-              change ->
-                  effects.add(
-                      HostEffect.Kind.REMOVE,
-                      (change.before().equals("present") ? change.property() : change.before())
-                          + " in "
-                          + dest));
+          .forEach(change ->
+              effects.add(
+                  HostEffect.Kind.REMOVE,
+                  (change.before().equals("present") ? change.property() : change.before())
+                      + " in "
+                      + dest));
     }
   }
 

@@ -138,12 +138,11 @@ record TemplateSpec(
         new FileTree(
             folder.tree().name(),
             folder.tree().entries().stream()
-                .map(
-                    entry ->
-                        entry instanceof FileTree.Entry.File file
-                                && TemplateNames.isTemplate(file.path(), language)
-                            ? change.apply(file)
-                            : entry)
+                .map(entry ->
+                    entry instanceof FileTree.Entry.File file
+                            && TemplateNames.isTemplate(file.path(), language)
+                        ? change.apply(file)
+                        : entry)
                 .toList());
     return new FileSource.Folder(folder.name(), folder.contents(), tree, tree);
   }

@@ -150,17 +150,15 @@ public final class FirewalldModule
         zone.ifPresent(name -> words.add("--zone=" + name));
         words.add(
             target
-                .map(
-                    name ->
-                        verb.equals("query")
-                            ? "--get-target"
-                            : "--set-target=" + (adds ? name : "default"))
-                .orElseGet(
-                    () ->
-                        "--"
-                            + (adds && iface.isPresent() ? "change" : verb)
-                            + "-"
-                            + setting().orElseThrow()));
+                .map(name ->
+                    verb.equals("query")
+                        ? "--get-target"
+                        : "--set-target=" + (adds ? name : "default"))
+                .orElseGet(() ->
+                    "--"
+                        + (adds && iface.isPresent() ? "change" : verb)
+                        + "-"
+                        + setting().orElseThrow()));
         timeout
             .filter(time -> adds && !inPermanent && time.isPositive())
             .ifPresent(time -> words.add("--timeout=" + time.toSeconds()));
@@ -286,10 +284,9 @@ public final class FirewalldModule
       // The answer is the target, or all zones.
       String name = spec.target().or(spec::zone).orElseThrow().replace("%", "");
       return Probe.output(query)
-          .map(
-              answer ->
-                  List.of(answer.replace("%", "").split("\\s+")).contains(name)
-                      && (spec.enabled() || !name.equals("default")));
+          .map(answer ->
+              List.of(answer.replace("%", "").split("\\s+")).contains(name)
+                  && (spec.enabled() || !name.equals("default")));
     }
     return Probe.of(
         query,

@@ -186,10 +186,10 @@ public final class UfwModule
     @Override
     public String restoreScript() {
       return """
-          # restore the settings of ufw
-          cd / && tar -xpf - || exit
-          if grep -q ^ENABLED=yes etc/ufw/ufw.conf; then ufw --force enable && ufw reload; else ufw disable; fi
-          """;
+      # restore the settings of ufw
+      cd / && tar -xpf - || exit
+      if grep -q ^ENABLED=yes etc/ufw/ufw.conf; then ufw --force enable && ufw reload; else ufw disable; fi
+      """;
     }
 
     @Override
@@ -281,16 +281,11 @@ public final class UfwModule
           "all ports");
       if (rule.isPresent() && effects.has("rule")) {
         String what =
-            name.or(
-                        () ->
-                            toPort.map(
-                                port ->
-                                    "port "
-                                        + port
-                                        + proto
-                                            .filter(own -> !own.equals("any"))
-                                            .map("/"::concat)
-                                            .orElse("")))
+            name.or(() ->
+                    toPort.map(port ->
+                        "port "
+                            + port
+                            + proto.filter(own -> !own.equals("any")).map("/"::concat).orElse("")))
                     .orElse("all ports")
                 + fromIp.filter(from -> !from.equals("any")).map(" for "::concat).orElse("");
         effects.removesIf(delete, "the firewall rule \"" + rule.get().word() + " " + what + "\"");
@@ -390,22 +385,19 @@ public final class UfwModule
     return footprint
         .with(
             spec.state().stream()
-                .map(
-                    state ->
-                        ResourceUse.of(
-                            Resource.of("ufw firewall"),
-                            state != Firewall.DISABLED && state != Firewall.RESET)))
+                .map(state ->
+                    ResourceUse.of(
+                        Resource.of("ufw firewall"),
+                        state != Firewall.DISABLED && state != Firewall.RESET)))
         .with(
             spec.policy().stream()
-                .map(
-                    policy ->
-                        ResourceUse.of(Resource.of("ufw policy", spec.direction()), true)
-                            .with("policy", policy)))
+                .map(policy ->
+                    ResourceUse.of(Resource.of("ufw policy", spec.direction()), true)
+                        .with("policy", policy)))
         .with(
             spec.logging().stream()
-                .map(
-                    level ->
-                        ResourceUse.of(Resource.of("ufw logging"), true).with("level", level)));
+                .map(level ->
+                    ResourceUse.of(Resource.of("ufw logging"), true).with("level", level)));
   }
 
   @Override
@@ -473,10 +465,9 @@ public final class UfwModule
         .skip(1)
         .map(line -> line.split(" "))
         .filter(words -> names.containsKey(words[0]))
-        .forEach(
-            words ->
-                policies.put(
-                    names.getOrDefault(words[0], ""), verdicts.getOrDefault(words[1], words[1])));
+        .forEach(words ->
+            policies.put(
+                names.getOrDefault(words[0], ""), verdicts.getOrDefault(words[1], words[1])));
     return Reading.of(new State(answer.out().startsWith("Status: active"), policies, true));
   }
 

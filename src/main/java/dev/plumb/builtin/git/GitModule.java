@@ -191,33 +191,31 @@ public final class GitModule
 
   private static Optional<Step> archive(GitSpec spec) {
     return spec.archive()
-        .map(
-            path ->
-                new FileOptions(
-                    path,
-                    Permissions.NONE,
-                    new WriteOptions(false, false),
-                    Optional.empty(),
-                    false,
-                    false))
-        .map(
-            options ->
-                new Step.Run(
-                    PlacementScript.withHooks(
-                            "git archive",
-                            ARCHIVE.text(),
-                            spec.dest().value(),
-                            options,
-                            Optional.empty())
-                        .withEnvironment(
-                            Map.of(
-                                "PLUMB_GIT",
-                                spec.executable(),
-                                "PLUMB_ARCHIVE",
-                                options.path().value(),
-                                "PLUMB_PREFIX",
-                                spec.archivePrefix().orElse("")))
-                        .withTimeout(LIMIT)));
+        .map(path ->
+            new FileOptions(
+                path,
+                Permissions.NONE,
+                new WriteOptions(false, false),
+                Optional.empty(),
+                false,
+                false))
+        .map(options ->
+            new Step.Run(
+                PlacementScript.withHooks(
+                        "git archive",
+                        ARCHIVE.text(),
+                        spec.dest().value(),
+                        options,
+                        Optional.empty())
+                    .withEnvironment(
+                        Map.of(
+                            "PLUMB_GIT",
+                            spec.executable(),
+                            "PLUMB_ARCHIVE",
+                            options.path().value(),
+                            "PLUMB_PREFIX",
+                            spec.archivePrefix().orElse("")))
+                    .withTimeout(LIMIT)));
   }
 
   private static Step checkout(GitSpec spec, Wanted wanted) {

@@ -161,12 +161,11 @@ sealed interface GitState {
     String name = spec.bare() ? "HEAD" : spec.version();
     if (name.equals("HEAD")) {
       return Optional.ofNullable(refs.get("HEAD"))
-          .map(
-              commit ->
-                  new Wanted(
-                      commit,
-                      Optional.ofNullable(refs.get("branch"))
-                          .map(ref -> ref.replace("ref: refs/heads/", ""))));
+          .map(commit ->
+              new Wanted(
+                  commit,
+                  Optional.ofNullable(refs.get("branch"))
+                      .map(ref -> ref.replace("ref: refs/heads/", ""))));
     }
     for (String prefix : List.of("", "refs/heads/", spec.remote() + "/")) {
       if (name.startsWith(prefix)) {
@@ -181,12 +180,11 @@ sealed interface GitState {
     // An annotated tag is an object that names its commit.
     return Optional.ofNullable(refs.get(tag + "^{}"))
         .or(() -> Optional.ofNullable(refs.get(tag)))
-        .or(
-            () ->
-                Stream.of("", "refs/", "refs/heads/")
-                    .map(prefix -> refs.get(prefix + spec.remoteReference()))
-                    .filter(Objects::nonNull)
-                    .findFirst())
+        .or(() ->
+            Stream.of("", "refs/", "refs/heads/")
+                .map(prefix -> refs.get(prefix + spec.remoteReference()))
+                .filter(Objects::nonNull)
+                .findFirst())
         .or(() -> spec.isCommit() ? Optional.of(name) : Optional.empty())
         .or(() -> Optional.of(""))
         .map(commit -> new Wanted(commit, Optional.empty()));

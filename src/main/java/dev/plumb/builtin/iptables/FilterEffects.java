@@ -21,12 +21,11 @@ final class FilterEffects {
       effects.addIf(
           !isOutgoing
               && letsIn(rule)
-              && effects.has(
-                  change ->
-                      (change.property().equals("rule") && change.after().equals(text))
-                          // A new chain of iptables_chain has all its rules.
-                          || (change.property().startsWith("chain ")
-                              && change.before().equals("absent"))),
+              && effects.has(change ->
+                  (change.property().equals("rule") && change.after().equals(text))
+                      // A new chain of iptables_chain has all its rules.
+                      || (change.property().startsWith("chain ")
+                          && change.before().equals("absent"))),
           Kind.OPEN,
           describe(rule) + " in " + chain);
     }
@@ -38,16 +37,15 @@ final class FilterEffects {
         "all ports in " + chain);
     effects
         .changes(change -> change.after().matches("absent|none"))
-        .forEach(
-            change -> {
-              if (change.property().equals("rule")) {
-                effects.add(Kind.REMOVE, "the rule \"" + change.before() + "\" of " + chain);
-              } else if (change.property().matches("chain .*|rules of .*")) {
-                effects.add(Kind.REMOVE, "the " + change.property());
-              } else if (change.property().equals("chain")) {
-                effects.add(Kind.REMOVE, "the chain " + chain);
-              }
-            });
+        .forEach(change -> {
+          if (change.property().equals("rule")) {
+            effects.add(Kind.REMOVE, "the rule \"" + change.before() + "\" of " + chain);
+          } else if (change.property().matches("chain .*|rules of .*")) {
+            effects.add(Kind.REMOVE, "the " + change.property());
+          } else if (change.property().equals("chain")) {
+            effects.add(Kind.REMOVE, "the chain " + chain);
+          }
+        });
   }
 
   /** Replies and local traffic give nobody a new way in. */
@@ -62,12 +60,11 @@ final class FilterEffects {
   private static String describe(FirewallRule rule) {
     return rule.clause(MatchClause.DESTINATION_PORT)
         .or(() -> rule.clause(MatchClause.DESTINATION_PORTS))
-        .map(
-            port ->
-                "port "
-                    + port
-                    + rule.clause(MatchClause.PROTOCOL).map("/"::concat).orElse("")
-                    + rule.clause(MatchClause.SOURCE).map(" for "::concat).orElse(""))
+        .map(port ->
+            "port "
+                + port
+                + rule.clause(MatchClause.PROTOCOL).map("/"::concat).orElse("")
+                + rule.clause(MatchClause.SOURCE).map(" for "::concat).orElse(""))
         .orElse("the firewall by \"" + rule + "\"");
   }
 }

@@ -67,13 +67,12 @@ record FilterThings(TableRef where) {
   /** Returns the policy and the rules of a chain. */
   static String value(Optional<TableState.Chain> found) {
     return found
-        .map(
-            chain ->
-                Words.join(
-                    Stream.concat(
-                            Stream.of(chain.policy().orElse("")),
-                            chain.rules().stream().map(FilterThings::stored))
-                        .toList()))
+        .map(chain ->
+            Words.join(
+                Stream.concat(
+                        Stream.of(chain.policy().orElse("")),
+                        chain.rules().stream().map(FilterThings::stored))
+                    .toList()))
         .orElse(Thing.ABSENT);
   }
 
@@ -92,9 +91,8 @@ record FilterThings(TableRef where) {
             .distinct()
             .filter(name -> !old.chain(name).equals(now.chain(name)))
             .sorted(
-                Comparator.comparing(
-                        (String name) ->
-                            old.chain(name).isEmpty() ? 0 : now.chain(name).isEmpty() ? 2 : 1)
+                Comparator.comparing((String name) ->
+                        old.chain(name).isEmpty() ? 0 : now.chain(name).isEmpty() ? 2 : 1)
                     .thenComparing(name -> name))
             .toList()) {
       Thing chain = thing("iptables", RULES, name, old, List.of(name));
@@ -133,14 +131,13 @@ record FilterThings(TableRef where) {
     boolean canSpell = addEdits(chain, table.rules(chain), ours, rules(desired), edits);
     Words.split(desired.value()).stream()
         .findFirst()
-        .filter(
-            policy ->
-                !policy.isEmpty()
-                    && !policy.equals(Words.split(left.value()).getFirst())
-                    && !table
-                        .chain(chain)
-                        .flatMap(TableState.Chain::policy)
-                        .equals(Optional.of(policy)))
+        .filter(policy ->
+            !policy.isEmpty()
+                && !policy.equals(Words.split(left.value()).getFirst())
+                && !table
+                    .chain(chain)
+                    .flatMap(TableState.Chain::policy)
+                    .equals(Optional.of(policy)))
         .ifPresent(policy -> edits.add(new TableEdit.SetPolicy(chain, Policy.valueOf(policy))));
     if (!canSpell) {
       return new Restorer.Found(

@@ -65,11 +65,10 @@ final class FirewallLockout {
       List<String> chains, Packet packet, TableState.Table before, TableState.Table after) {
     return chains.stream()
         .filter(chain -> !(verdict(before, chain, packet) instanceof Verdict.Dropped))
-        .flatMap(
-            chain ->
-                verdict(after, chain, packet) instanceof Verdict.Dropped(String by)
-                    ? Optional.of(by).stream()
-                    : Optional.<String>empty().stream())
+        .flatMap(chain ->
+            verdict(after, chain, packet) instanceof Verdict.Dropped(String by)
+                ? Optional.of(by).stream()
+                : Optional.<String>empty().stream())
         .findFirst();
   }
 

@@ -43,11 +43,9 @@ record FirewallRule(Map<MatchClause, String> clauses, List<String> unparsed) {
     // iptables-save omits networks that contain all addresses.
     sorted
         .entrySet()
-        .removeIf(
-            clause ->
-                (clause.getKey() == MatchClause.SOURCE
-                        || clause.getKey() == MatchClause.DESTINATION)
-                    && clause.getValue().endsWith("/0"));
+        .removeIf(clause ->
+            (clause.getKey() == MatchClause.SOURCE || clause.getKey() == MatchClause.DESTINATION)
+                && clause.getValue().endsWith("/0"));
     sorted.remove(MatchClause.PROTOCOL, "all");
     sorted.remove(MatchClause.PROTOCOL, "0");
     // iptables-save omits default values too.
@@ -114,23 +112,22 @@ record FirewallRule(Map<MatchClause, String> clauses, List<String> unparsed) {
   List<String> toWords() {
     List<String> words = new ArrayList<>();
     Set<String> loaded = new LinkedHashSet<>();
-    clauses.forEach(
-        (part, value) -> {
-          if (!part.match().isEmpty() && loaded.add(part.match())) {
-            words.addAll(List.of("-m", part.match()));
-          }
-          boolean negated = part.negatable() && value.startsWith("!");
-          if (negated) {
-            words.add("!");
-          }
-          words.add(part.option());
-          String text = negated ? value.substring(1) : value;
-          switch (part.wordCount()) {
-            case 0 -> {}
-            case 1 -> words.add(text);
-            default -> words.addAll(List.of(text.split(" ")));
-          }
-        });
+    clauses.forEach((part, value) -> {
+      if (!part.match().isEmpty() && loaded.add(part.match())) {
+        words.addAll(List.of("-m", part.match()));
+      }
+      boolean negated = part.negatable() && value.startsWith("!");
+      if (negated) {
+        words.add("!");
+      }
+      words.add(part.option());
+      String text = negated ? value.substring(1) : value;
+      switch (part.wordCount()) {
+        case 0 -> {}
+        case 1 -> words.add(text);
+        default -> words.addAll(List.of(text.split(" ")));
+      }
+    });
     return words;
   }
 

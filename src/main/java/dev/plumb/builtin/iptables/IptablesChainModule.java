@@ -122,23 +122,21 @@ public final class IptablesChainModule
   /** Returns the other built-in chain that jumps to the task's separate chain, if there is one. */
   private static Optional<String> otherOwner(IptablesChainSpec spec, TableState.Table table) {
     return spec.table().table().chains().stream()
-        .filter(
-            chain ->
-                spec.name().isPresent()
-                    && !chain.equals(spec.chain())
-                    && table.rules(chain).contains(FirewallRule.jumpTo(spec.ownChain())))
+        .filter(chain ->
+            spec.name().isPresent()
+                && !chain.equals(spec.chain())
+                && table.rules(chain).contains(FirewallRule.jumpTo(spec.ownChain())))
         .findFirst();
   }
 
   private static Optional<Diagnostic> nameInUse(IptablesChainSpec spec, TableState.Table table) {
     return otherOwner(spec, table)
         .filter(_ -> spec.state() == Presence.PRESENT)
-        .map(
-            other ->
-                Diagnostic.error(
-                    "Name is in use",
-                    "%s has the rules of the chain %s, which this task would replace. Choose another \"name\", or first remove those rules with \"state: absent\"."
-                        .formatted(spec.ownChain(), other)));
+        .map(other ->
+            Diagnostic.error(
+                "Name is in use",
+                "%s has the rules of the chain %s, which this task would replace. Choose another \"name\", or first remove those rules with \"state: absent\"."
+                    .formatted(spec.ownChain(), other)));
   }
 
   private static Plan<ObservedChain> plan(
@@ -235,10 +233,9 @@ public final class IptablesChainModule
     if (times == 1
         && (first ? rules.subList(0, at) : rules.subList(at + 1, rules.size()))
             .stream()
-                .allMatch(
-                    rule ->
-                        sharesPosition(rule)
-                            || ContainerNetworkRules.isUnrelated(spec.ownChain(), rule))) {
+                .allMatch(rule ->
+                    sharesPosition(rule)
+                        || ContainerNetworkRules.isUnrelated(spec.ownChain(), rule))) {
       return;
     }
     changes.add(
@@ -287,11 +284,10 @@ public final class IptablesChainModule
     String found = table.chain(spec.chain()).flatMap(Chain::policy).orElse("");
     spec.policy()
         .filter(wanted -> !wanted.name().equals(found))
-        .ifPresent(
-            wanted -> {
-              changes.add(Change.of("policy of " + spec.chain(), found, wanted));
-              edits.add(new TableEdit.SetPolicy(spec.chain(), wanted));
-            });
+        .ifPresent(wanted -> {
+          changes.add(Change.of("policy of " + spec.chain(), found, wanted));
+          edits.add(new TableEdit.SetPolicy(spec.chain(), wanted));
+        });
   }
 
   private static String ruleCount(List<FirewallRule> rules) {

@@ -162,13 +162,12 @@ record Packet(
 
   private static Match matchesInterface(String wanted, Optional<String> device) {
     return device
-        .map(
-            name ->
-                Match.of(
-                    !name.isEmpty()
-                        && (wanted.endsWith("+")
-                            ? name.startsWith(wanted.substring(0, wanted.length() - 1))
-                            : name.equals(wanted))))
+        .map(name ->
+            Match.of(
+                !name.isEmpty()
+                    && (wanted.endsWith("+")
+                        ? name.startsWith(wanted.substring(0, wanted.length() - 1))
+                        : name.equals(wanted))))
         .orElse(Match.MAYBE);
   }
 

@@ -227,15 +227,13 @@ record RuleArgs(
 
   private Optional<String> tcpFlagsClause() {
     return syn.flatMap(RuleValues.Syn::flags)
-        .or(
-            () ->
-                tcpFlags.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                        String.join(",", tcpFlags.getOrDefault("flags", List.of("ALL")))
-                            + " "
-                            + String.join(
-                                ",", tcpFlags.getOrDefault("flags_set", List.of("NONE")))));
+        .or(() ->
+            tcpFlags.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                    String.join(",", tcpFlags.getOrDefault("flags", List.of("ALL")))
+                        + " "
+                        + String.join(",", tcpFlags.getOrDefault("flags_set", List.of("NONE")))));
   }
 
   private static Optional<String> joined(List<?> list) {

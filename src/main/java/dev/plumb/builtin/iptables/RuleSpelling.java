@@ -44,13 +44,12 @@ record RuleSpelling(Set<FirewallRule> existing, Optional<String> problem) {
                 .distinct()
                 .map(rule -> Probe.of(table.check(chain, rule), ended -> read(chain, rule, ended)))
                 .toList())
-        .map(
-            answers -> {
-              Set<FirewallRule> existing = new HashSet<>();
-              answers.forEach(answer -> existing.addAll(answer.existing));
-              return new RuleSpelling(
-                  existing, answers.stream().flatMap(one -> one.problem.stream()).findFirst());
-            });
+        .map(answers -> {
+          Set<FirewallRule> existing = new HashSet<>();
+          answers.forEach(answer -> existing.addAll(answer.existing));
+          return new RuleSpelling(
+              existing, answers.stream().flatMap(one -> one.problem.stream()).findFirst());
+        });
   }
 
   private static Reading<RuleSpelling> read(String chain, FirewallRule rule, Exec.Exited check) {

@@ -252,11 +252,10 @@ final class LinkFiles {
     }
     text.append("\n[Network]\nIPv6AcceptRA=no\nConfigureWithoutCarrier=yes\n");
     spec.master()
-        .ifPresent(
-            master -> {
-              boolean bond = links.link(master).filter(l -> l.kind().equals("bond")).isPresent();
-              text.append(bond ? "Bond=" : "Bridge=").append(master).append('\n');
-            });
+        .ifPresent(master -> {
+          boolean bond = links.link(master).filter(l -> l.kind().equals("bond")).isPresent();
+          text.append(bond ? "Bond=" : "Bridge=").append(master).append('\n');
+        });
     text.append(addresses(spec.addresses().orElse(List.of())));
     return text.toString();
   }

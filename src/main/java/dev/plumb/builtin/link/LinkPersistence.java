@@ -102,21 +102,18 @@ record LinkPersistence(
   List<Change> changes(Map<String, String> wanted, Predicate<String> own) {
     List<Change> changes = new ArrayList<>();
     new TreeMap<>(wanted)
-        .forEach(
-            (path, text) -> {
-              String found = files.get(path);
-              if (found == null || !UnitText.meanTheSame(text, found)) {
-                changes.add(writeChange(path, Optional.ofNullable(found), text));
-              }
-            });
+        .forEach((path, text) -> {
+          String found = files.get(path);
+          if (found == null || !UnitText.meanTheSame(text, found)) {
+            changes.add(writeChange(path, Optional.ofNullable(found), text));
+          }
+        });
     files.keySet().stream()
         .filter(own)
         .filter(path -> !wanted.containsKey(path))
         .sorted()
-        .forEach(
-            path ->
-                changes.add(
-                    Change.of("persisted " + path, "present", "absent", removeSteps(path))));
+        .forEach(path ->
+            changes.add(Change.of("persisted " + path, "present", "absent", removeSteps(path))));
     if (wanted.containsKey(LinkFiles.UNIT_PATH) && !unitEnabled) {
       changes.add(
           Change.of(

@@ -54,11 +54,10 @@ final class LinkPlanner {
   Optional<Diagnostic> plan() {
     Optional<NetworkLink> found = links.link(spec.name());
     if (spec.state() == Presence.ABSENT) {
-      found.ifPresent(
-          link -> {
-            changes.add(new LinkChange("link", describe(link), "absent", List.of(deleteCommand())));
-            links = links.without(spec.name());
-          });
+      found.ifPresent(link -> {
+        changes.add(new LinkChange("link", describe(link), "absent", List.of(deleteCommand())));
+        links = links.without(spec.name());
+      });
       return Optional.empty();
     }
     Optional<Diagnostic> missing = missingLink(found);
@@ -82,15 +81,12 @@ final class LinkPlanner {
     return needed.stream()
         .filter(name -> links.link(name).isEmpty())
         .findFirst()
-        .map(
-            name ->
-                Diagnostic.error(
-                    "No such link",
-                    "%s%s needs the link %s, which does not exist."
-                        .formatted(
-                            found.isPresent() ? "The link " : "To be created, ",
-                            spec.name(),
-                            name)));
+        .map(name ->
+            Diagnostic.error(
+                "No such link",
+                "%s%s needs the link %s, which does not exist."
+                    .formatted(
+                        found.isPresent() ? "The link " : "To be created, ", spec.name(), name)));
   }
 
   /** Returns whether the link can be changed to the spec without being recreated. */

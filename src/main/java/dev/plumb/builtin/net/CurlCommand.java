@@ -72,14 +72,13 @@ final class CurlCommand {
     CurlCommand request = new CurlCommand(spec);
     Command command =
         spec.dest()
-            .map(
-                dest ->
-                    PlacementScript.withHooks(
-                        "store the response",
-                        STORE.text(),
-                        "in",
-                        spec.options(dest),
-                        spec.access().modeFor(Permissions.NEW_FILE, false)))
+            .map(dest ->
+                PlacementScript.withHooks(
+                    "store the response",
+                    STORE.text(),
+                    "in",
+                    spec.options(dest),
+                    spec.access().modeFor(Permissions.NEW_FILE, false)))
             .orElseGet(() -> named(REQUEST, spec))
             .withEnvironment(
                 Map.of(
@@ -193,12 +192,11 @@ final class CurlCommand {
             .map(content -> send(Content.utf8(JsonWriter.text(content))))
             .or(() -> filename.filter(_ -> spec.remoteSrc()))
             .or(() -> filename.map(form.files()::get).map(this::send))
-            .orElseThrow(
-                () ->
-                    new BadInputException(
-                        "File not found",
-                        "The part \"%s\" of the form must have a \"content\", or the \"filename\" of a file that exists."
-                            .formatted(name)));
+            .orElseThrow(() ->
+                new BadInputException(
+                    "File not found",
+                    "The part \"%s\" of the form must have a \"content\", or the \"filename\" of a file that exists."
+                        .formatted(name)));
     config.option(
         "form",
         name

@@ -86,20 +86,18 @@ public final class PauseModule
   @Override
   public Plan<None> plan(Spec spec, None state) {
     return spec.time()
-        .<Plan<None>>map(
-            time ->
-                new Plan.Waiting<>(
-                    new Step.Await(
-                        Command.of("true"), time.plusSeconds(30), Duration.ofSeconds(1), time),
-                    Diagnostic.error(
-                        "Pause was interrupted", "The host did not answer after the pause."),
-                    true))
-        .orElseGet(
-            () ->
-                new Plan.Waiting<>(
-                    new Step.Ask(spec.prompt().orElse("Press Enter to continue"), !spec.echo()),
-                    Diagnostic.error("not asked in a check", "The question was not answered."),
-                    true));
+        .<Plan<None>>map(time ->
+            new Plan.Waiting<>(
+                new Step.Await(
+                    Command.of("true"), time.plusSeconds(30), Duration.ofSeconds(1), time),
+                Diagnostic.error(
+                    "Pause was interrupted", "The host did not answer after the pause."),
+                true))
+        .orElseGet(() ->
+            new Plan.Waiting<>(
+                new Step.Ask(spec.prompt().orElse("Press Enter to continue"), !spec.echo()),
+                Diagnostic.error("not asked in a check", "The question was not answered."),
+                true));
   }
 
   @Override

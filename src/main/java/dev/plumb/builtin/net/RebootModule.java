@@ -145,11 +145,10 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
   public Probe<String> probe(Spec spec) {
     return Probe.output(
         spec.bootTimeCommand()
-            .map(
-                line ->
-                    Command.shell(
-                        "# boot time\nboot=$(/bin/sh -c \"$1\") || exit\n/bin/sh -c \"$1\" | cksum | tr ' ' -",
-                        line))
+            .map(line ->
+                Command.shell(
+                    "# boot time\nboot=$(/bin/sh -c \"$1\") || exit\n/bin/sh -c \"$1\" | cksum | tr ' ' -",
+                    line))
             .orElse(Command.shell(QUERY)));
   }
 

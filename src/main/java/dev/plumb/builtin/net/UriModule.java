@@ -273,11 +273,10 @@ public final class UriModule
         .with(
             PathUse.Access.READS,
             spec.src().stream()
-                .flatMap(
-                    src ->
-                        src instanceof FileSource.OnHost file
-                            ? Stream.of(file.path())
-                            : Stream.empty()))
+                .flatMap(src ->
+                    src instanceof FileSource.OnHost file
+                        ? Stream.of(file.path())
+                        : Stream.empty()))
         .with(PathUse.Access.AFFECTS, spec.dest().stream())
         .with(spec.dest().isPresent() ? Footprint.Reach.OTHER_FILES : Footprint.Reach.NAMED_FILES);
   }

@@ -381,10 +381,9 @@ public final class WaitForModule
     Pattern.compile("\\(\\?P<(\\w+)>")
         .matcher(regex)
         .results()
-        .forEach(
-            name ->
-                named.put(
-                    name.group(1),
-                    Value.text(PythonPattern.expand("\\g<" + name.group(1) + ">", found))));
+        .forEach(name ->
+            named.put(
+                name.group(1),
+                Value.text(PythonPattern.expand("\\g<" + name.group(1) + ">", found))));
   }
 }

@@ -23,13 +23,12 @@ final class AptEntries {
         .flatMap(suite -> List.of(suite.strip().split("\\s+", -1)).stream())
         .filter(suite -> suite.endsWith("/") == hasComponents)
         .findFirst()
-        .map(
-            suite ->
-                hasComponents
-                    ? "The suite \"%s\" ends with a slash, so it must have no component."
-                        .formatted(suite)
-                    : "The suite \"%s\" needs a component, such as main, or a slash at its end."
-                        .formatted(suite));
+        .map(suite ->
+            hasComponents
+                ? "The suite \"%s\" ends with a slash, so it must have no component."
+                    .formatted(suite)
+                : "The suite \"%s\" needs a component, such as main, or a slash at its end."
+                    .formatted(suite));
   }
 
   static <T> Plan<T> refuse(String mistake) {

@@ -31,13 +31,12 @@ final class AptKeyConflicts {
         .flatMap(file -> entries(file.getKey(), file.getValue()))
         .filter(other -> mine.stream().anyMatch(entry -> conflict(entry, other)))
         .limit(1)
-        .map(
-            other ->
-                Diagnostic.warning(
-                    "Repository has two keys",
-                    Place.NONE,
-                    "%s has the same URL and suite with another key, and apt reads none of its sources while both exist. Unless a later task removes that entry, remove it or use its key."
-                        .formatted(other.file())))
+        .map(other ->
+            Diagnostic.warning(
+                "Repository has two keys",
+                Place.NONE,
+                "%s has the same URL and suite with another key, and apt reads none of its sources while both exist. Unless a later task removes that entry, remove it or use its key."
+                    .formatted(other.file())))
         .toList();
   }
 
@@ -60,11 +59,10 @@ final class AptKeyConflicts {
     return text.lines()
         .map(LINE::matcher)
         .filter(line -> file.name().endsWith(".list") && line.matches())
-        .map(
-            line -> {
-              Matcher key = KEY.matcher(line.group(1) == null ? "" : line.group(1));
-              return entry(file, line.group(2), line.group(3), key.find() ? key.group(1) : "");
-            });
+        .map(line -> {
+          Matcher key = KEY.matcher(line.group(1) == null ? "" : line.group(1));
+          return entry(file, line.group(2), line.group(3), key.find() ? key.group(1) : "");
+        });
   }
 
   private static Stream<Entry> ofStanza(RemotePath file, String stanza) {

@@ -206,13 +206,10 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
     Step[] found =
         state.trusted().stream()
             .filter(trusted -> state.wanted().stream().anyMatch(trusted::endsWith))
-            .map(
-                trusted ->
-                    new Step.Run(
-                        Command.shell(
-                            REMOVE.text(),
-                            trusted,
-                            spec.keyring().map(RemotePath::value).orElse(""))))
+            .map(trusted ->
+                new Step.Run(
+                    Command.shell(
+                        REMOVE.text(), trusted, spec.keyring().map(RemotePath::value).orElse(""))))
             .toArray(Step[]::new);
     if (found.length == 0) {
       return Plan.inSync();

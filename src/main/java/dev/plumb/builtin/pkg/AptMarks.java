@@ -69,16 +69,14 @@ final class AptMarks {
       return DiffersFromAnsible.NONE;
     }
     return Probe.output("apt-mark", "showauto")
-        .map(
-            automatic ->
-                automatic
-                    .lines()
-                    .filter(name -> unmarked.stream().anyMatch(each -> each.acceptsName(name)))
-                    .findFirst()
-                    .map(
-                        name ->
-                            "Ansible marks %s as installed manually; plumb leaves it a dependency, which an autoremove can take. To keep it, name it in a task without a pattern and without \"only_upgrade\"."
-                                .formatted(name)));
+        .map(automatic ->
+            automatic
+                .lines()
+                .filter(name -> unmarked.stream().anyMatch(each -> each.acceptsName(name)))
+                .findFirst()
+                .map(name ->
+                    "Ansible marks %s as installed manually; plumb leaves it a dependency, which an autoremove can take. To keep it, name it in a task without a pattern and without \"only_upgrade\"."
+                        .formatted(name)));
   }
 
   private static Command before(Command next, AptState.Packages seen) {

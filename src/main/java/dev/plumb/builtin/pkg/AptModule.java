@@ -80,10 +80,9 @@ public final class AptModule
                 || (spec.updates() && spec.packages().isEmpty()))
         .with(
             spec.packages().stream()
-                .map(
-                    request ->
-                        ResourceUse.of(Resource.of(Resource.PACKAGE, request.name()), present)
-                            .with("version", request.version())))
+                .map(request ->
+                    ResourceUse.of(Resource.of(Resource.PACKAGE, request.name()), present)
+                        .with("version", request.version())))
         .with(
             spec.deb().stream().map(deb -> ResourceUse.of(Resource.of("package file", deb), true)))
         .with(
@@ -256,10 +255,9 @@ public final class AptModule
         && state instanceof AptState.Packages seen
         && seen.listsAge().isPresent()
         && ran.stream()
-            .noneMatch(
-                ending ->
-                    ending instanceof Exec.Exited exited
-                        && exited.out().lines().anyMatch(AptModule::fetchesList));
+            .noneMatch(ending ->
+                ending instanceof Exec.Exited exited
+                    && exited.out().lines().anyMatch(AptModule::fetchesList));
   }
 
   /** Some mirrors and proxies send the unchanged Release files again for each request. */

@@ -56,9 +56,8 @@ record AptOverrides(
     return (dpkgOptions.isEmpty() ? List.of("force-confdef", "force-confold") : dpkgOptions)
         .stream()
             .filter(option -> !option.isBlank())
-            .flatMap(
-                option ->
-                    Stream.of("-o", "Dpkg::Options::=--" + option.strip().replaceFirst("^--", "")))
+            .flatMap(option ->
+                Stream.of("-o", "Dpkg::Options::=--" + option.strip().replaceFirst("^--", "")))
             .toList();
   }
 
@@ -67,9 +66,8 @@ record AptOverrides(
     List<String> options = new ArrayList<>();
     updateCacheRetries.ifPresent(
         times -> options.addAll(List.of("-o", "Acquire::Retries=" + times)));
-    updateCacheRetryMaxDelay.ifPresent(
-        time ->
-            options.addAll(List.of("-o", "Acquire::Retries::Delay::Maximum=" + time.toSeconds())));
+    updateCacheRetryMaxDelay.ifPresent(time ->
+        options.addAll(List.of("-o", "Acquire::Retries::Delay::Maximum=" + time.toSeconds())));
     return options;
   }
 

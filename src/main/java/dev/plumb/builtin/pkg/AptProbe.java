@@ -115,14 +115,11 @@ final class AptProbe {
     Probe<List<Optional<Answer>>> packages =
         Probe.all(
             asked.stream()
-                .map(
-                    one ->
-                        one.isPattern()
-                            ? matching(one, spec.state() != AptSpec.State.ABSENT)
-                                .map(
-                                    found ->
-                                        found.map(states -> new Answer(states, false, Map.of())))
-                            : state(one, query, !spec.onlyUpgrade()))
+                .map(one ->
+                    one.isPattern()
+                        ? matching(one, spec.state() != AptSpec.State.ABSENT)
+                            .map(found -> found.map(states -> new Answer(states, false, Map.of())))
+                        : state(one, query, !spec.onlyUpgrade()))
                 .toList());
     Probe<Map<String, String>> candidates =
         (spec.state() == AptSpec.State.LATEST && !asked.isEmpty())
@@ -205,13 +202,12 @@ final class AptProbe {
             ended.status() == 127
                 ? Reading.of(Optional.empty())
                 : PackageState.parse(ended)
-                    .map(
-                        state ->
-                            Optional.of(
-                                new Answer(
-                                    Map.of(asked.name(), state),
-                                    isDeclared && ended.out().startsWith("a"),
-                                    offer(asked, ended)))));
+                    .map(state ->
+                        Optional.of(
+                            new Answer(
+                                Map.of(asked.name(), state),
+                                isDeclared && ended.out().startsWith("a"),
+                                offer(asked, ended)))));
   }
 
   private static Map<String, String> offer(PackageRequest asked, Exec.Exited answer) {

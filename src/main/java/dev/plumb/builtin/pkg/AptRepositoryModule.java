@@ -124,22 +124,19 @@ public final class AptRepositoryModule
       return codename
           .filter(name -> !name.isEmpty())
           .or(() -> Ppa.codename(files.getOrDefault(Ppa.OS_RELEASE, "")))
-          .map(
-              release ->
-                  new Spec(
-                      ppa.get().line(release),
-                      state,
-                      filename.or(
-                          () ->
-                              Optional.of(
-                                  (repo.strip() + "_" + release).replaceAll("[^A-Za-z0-9]+", "_"))),
-                      mode,
-                      updateCache,
-                      updateCacheRetries,
-                      updateCacheRetryMaxDelay,
-                      codename,
-                      validateCerts,
-                      installPythonApt));
+          .map(release ->
+              new Spec(
+                  ppa.get().line(release),
+                  state,
+                  filename.or(() ->
+                      Optional.of((repo.strip() + "_" + release).replaceAll("[^A-Za-z0-9]+", "_"))),
+                  mode,
+                  updateCache,
+                  updateCacheRetries,
+                  updateCacheRetryMaxDelay,
+                  codename,
+                  validateCerts,
+                  installPythonApt));
     }
 
     /** As in Ansible: the URL without protocol and password, with underscores. */
@@ -211,12 +208,11 @@ public final class AptRepositoryModule
                 Stream.of(spec.marker()),
                 Ppa.parse(spec.repo()).stream()
                     .flatMap(ppa -> Stream.of(Ppa.OS_RELEASE, ppa.keyFile()))))
-        .flatMap(
-            files ->
-                spec.expanded(files).isPresent()
-                    ? Reading.of(files)
-                    : Reading.unreadable(
-                        "/etc/os-release names no release, which a PPA needs. Set \"codename\"."));
+        .flatMap(files ->
+            spec.expanded(files).isPresent()
+                ? Reading.of(files)
+                : Reading.unreadable(
+                    "/etc/os-release names no release, which a PPA needs. Set \"codename\"."));
   }
 
   @Override
@@ -301,16 +297,15 @@ public final class AptRepositoryModule
   /** Returns the input with which {@link #UPDATE} takes the changes of files back. */
   private static String former(Map<RemotePath, String> before, Map<RemotePath, String> after) {
     StringBuilder input = new StringBuilder();
-    after.forEach(
-        (path, text) -> {
-          String old = before.get(path);
-          if (old == null) {
-            input.append("remove " + path.value() + "\n");
-          } else if (!old.equals(text)) {
-            input.append("restore " + path.value() + "\n");
-            old.lines().forEach(line -> input.append("|" + line + "\n"));
-          }
-        });
+    after.forEach((path, text) -> {
+      String old = before.get(path);
+      if (old == null) {
+        input.append("remove " + path.value() + "\n");
+      } else if (!old.equals(text)) {
+        input.append("restore " + path.value() + "\n");
+        old.lines().forEach(line -> input.append("|" + line + "\n"));
+      }
+    });
     return input.toString();
   }
 
@@ -356,24 +351,23 @@ public final class AptRepositoryModule
       UnaryOperator<String> converted) {
     List<Change> changes = new ArrayList<>();
     Map<RemotePath, String> old = new TreeMap<>(files);
-    old.forEach(
-        (path, text) -> {
-          String rest = text.lines().map(converted).collect(Collectors.joining());
-          if (rest.lines().toList().equals(text.lines().toList())) {
-            return;
-          }
-          boolean removes = rest.isBlank() && path.value().contains(".d/");
-          files.put(path, rest);
-          if (removes) {
-            files.remove(path);
-          }
-          changes.add(
-              Change.of(
-                  IN_FILE + path,
-                  before,
-                  after,
-                  removes ? FileCommands.remove(path, false) : write(spec, old, rest, path)));
-        });
+    old.forEach((path, text) -> {
+      String rest = text.lines().map(converted).collect(Collectors.joining());
+      if (rest.lines().toList().equals(text.lines().toList())) {
+        return;
+      }
+      boolean removes = rest.isBlank() && path.value().contains(".d/");
+      files.put(path, rest);
+      if (removes) {
+        files.remove(path);
+      }
+      changes.add(
+          Change.of(
+              IN_FILE + path,
+              before,
+              after,
+              removes ? FileCommands.remove(path, false) : write(spec, old, rest, path)));
+    });
     return changes;
   }
 
@@ -437,11 +431,8 @@ public final class AptRepositoryModule
     Spec spec = task.expanded(files).orElseThrow();
     String value =
         files.entrySet().stream()
-            .filter(
-                file ->
-                    file.getValue()
-                        .lines()
-                        .anyMatch(line -> is(spec, line) || isDisabled(spec, line)))
+            .filter(file ->
+                file.getValue().lines().anyMatch(line -> is(spec, line) || isDisabled(spec, line)))
             .map(file -> file.getKey().value())
             .sorted()
             .collect(Collectors.joining("\n"));

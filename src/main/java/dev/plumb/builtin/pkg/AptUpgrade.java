@@ -122,16 +122,15 @@ final class AptUpgrade {
         .lines()
         .map(VERSIONS::matcher)
         .filter(Matcher::lookingAt)
-        .map(
-            move ->
-                move.group(2)
-                    + (!move.group(1).equals("Inst")
-                        ? " removed"
-                        : move.group(4) == null
-                            ? ""
-                            : move.group(3) == null
-                                ? " " + move.group(4) + " (new)"
-                                : " " + move.group(3) + " to " + move.group(4)));
+        .map(move ->
+            move.group(2)
+                + (!move.group(1).equals("Inst")
+                    ? " removed"
+                    : move.group(4) == null
+                        ? ""
+                        : move.group(3) == null
+                            ? " " + move.group(4) + " (new)"
+                            : " " + move.group(3) + " to " + move.group(4)));
   }
 
   private static Reading<Optional<Exec.Exited>> parse(Exec.Exited simulation) {

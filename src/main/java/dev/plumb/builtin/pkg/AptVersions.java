@@ -42,9 +42,8 @@ final class AptVersions {
     if (spec.state() == AptSpec.State.LATEST
         && change.after().equals(candidate)
         && spec.packages().stream()
-            .noneMatch(
-                asked ->
-                    asked.name().equals(name) && asked.version().isPresent() && !asked.orNewer())) {
+            .noneMatch(asked ->
+                asked.name().equals(name) && asked.version().isPresent() && !asked.orNewer())) {
       return isKnown ? candidate + orNewer : "the version that apt prefers by then";
     }
     // The query for a missing package does not name the release.

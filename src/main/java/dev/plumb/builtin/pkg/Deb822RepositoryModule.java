@@ -167,11 +167,10 @@ public final class Deb822RepositoryModule
             .lines()
             .forEach(line -> text.append("    " + (line.isBlank() ? "." : line.strip()) + "\n"));
       } else {
-        signedBy.ifPresent(
-            key ->
-                text.append("Signed-By: ")
-                    .append(hasKeyText() || downloadsKey() ? layout.keyring().value() : key)
-                    .append('\n'));
+        signedBy.ifPresent(key ->
+            text.append("Signed-By: ")
+                .append(hasKeyText() || downloadsKey() ? layout.keyring().value() : key)
+                .append('\n'));
       }
       add(text, "Suites", suites);
       add(text, "Targets", targets);
@@ -262,11 +261,10 @@ public final class Deb822RepositoryModule
           .map(line -> line.split(" ", -1))
           .filter(words -> words[0].equals(keyring.value()))
           .findFirst()
-          .map(
-              words ->
-                  words.length == 3
-                      ? new KeyAtSource("sha256:" + words[1], "sha256:" + words[2])
-                      : UNKNOWN)
+          .map(words ->
+              words.length == 3
+                  ? new KeyAtSource("sha256:" + words[1], "sha256:" + words[2])
+                  : UNKNOWN)
           .orElse(SAME);
     }
   }
@@ -335,14 +333,13 @@ public final class Deb822RepositoryModule
     // apt only warns of an equal one.
     layout.duplicates().entrySet().stream()
         .filter(file -> !Deb822Files.areEqual(file.getValue(), text))
-        .forEach(
-            file ->
-                changes.add(
-                    Change.of(
-                        DUPLICATE + file.getKey(),
-                        "present",
-                        "absent",
-                        FileCommands.remove(file.getKey(), false))));
+        .forEach(file ->
+            changes.add(
+                Change.of(
+                    DUPLICATE + file.getKey(),
+                    "present",
+                    "absent",
+                    FileCommands.remove(file.getKey(), false))));
     if (spec.state() == Presence.ABSENT) {
       if (!now.sources().isEmpty()) {
         changes.add(
@@ -406,11 +403,8 @@ public final class Deb822RepositoryModule
         text.lines()
             .filter(line -> line.matches("[\\w-]+: .*") && other.lines().noneMatch(line::equals))
             // A private file often has a token in its address.
-            .map(
-                line ->
-                    hintsOf(spec).makesPrivate()
-                        ? line.replaceFirst(" .*", " " + Secret.MASK)
-                        : line)
+            .map(line ->
+                hintsOf(spec).makesPrivate() ? line.replaceFirst(" .*", " " + Secret.MASK) : line)
             .toList();
     return text.isEmpty()
         ? "absent"

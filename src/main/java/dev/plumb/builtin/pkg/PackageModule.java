@@ -281,10 +281,9 @@ public final class PackageModule
     return AptSources.footprint(spec.updates() && spec.names().isEmpty())
         .with(
             spec.names().stream()
-                .map(
-                    name ->
-                        ResourceUse.of(
-                            Resource.of(Resource.PACKAGE, name.split("[ <=>]", 2)[0]), present)))
+                .map(name ->
+                    ResourceUse.of(
+                        Resource.of(Resource.PACKAGE, name.split("[ <=>]", 2)[0]), present)))
         .with(
             Stream.of(ResourceUse.of(Resource.of(Housekeeping.LISTS_RESOURCE), true))
                 .filter(_ -> spec.updates()))
@@ -540,19 +539,18 @@ public final class PackageModule
     return footprint.resources().stream()
         .map(ResourceUse::resource)
         .filter(resource -> resource.kind().equals(Resource.PACKAGE))
-        .map(
-            resource ->
-                Thing.named("package", Resource.PACKAGE, resource.name(), true)
-                    .with(
-                        switch (findings.resources().get(resource)) {
-                          case PackageState.Installed _ -> Thing.PRESENT;
-                          case PackageState.NotInstalled _,
-                              PackageState.Unlisted _,
-                              PackageState.ConfigFilesLeft _ ->
-                              Thing.ABSENT;
-                          case Installation other -> Thing.presence(other != Installation.ABSENT);
-                          case null, default -> Thing.UNKNOWN;
-                        }))
+        .map(resource ->
+            Thing.named("package", Resource.PACKAGE, resource.name(), true)
+                .with(
+                    switch (findings.resources().get(resource)) {
+                      case PackageState.Installed _ -> Thing.PRESENT;
+                      case PackageState.NotInstalled _,
+                          PackageState.Unlisted _,
+                          PackageState.ConfigFilesLeft _ ->
+                          Thing.ABSENT;
+                      case Installation other -> Thing.presence(other != Installation.ABSENT);
+                      case null, default -> Thing.UNKNOWN;
+                    }))
         .toList();
   }
 

@@ -31,11 +31,10 @@ record Ppa(String owner, String name) {
   /** Returns the release of the host; for a derivative, the release of Ubuntu that it builds on. */
   static Optional<String> codename(String osRelease) {
     return Stream.of("UBUNTU", "VERSION")
-        .flatMap(
-            key ->
-                Pattern.compile("(?m)^" + key + "_CODENAME=[\"']?([\\w.-]+)")
-                    .matcher(osRelease)
-                    .results())
+        .flatMap(key ->
+            Pattern.compile("(?m)^" + key + "_CODENAME=[\"']?([\\w.-]+)")
+                .matcher(osRelease)
+                .results())
         .map(found -> found.group(1))
         .findFirst();
   }

@@ -76,23 +76,21 @@ public final class SnapModule implements TaskModule<SnapModule.Spec, SnapModule.
       return state == State.ABSENT || state == State.DISABLED
           ? List.of()
           : options.stream()
-              .flatMap(
-                  option ->
-                      option.matches("(?s)[\\w-]+:.*")
-                          ? Stream.of(option)
-                          : name.stream().map(snap -> snap + ":" + option))
+              .flatMap(option ->
+                  option.matches("(?s)[\\w-]+:.*")
+                      ? Stream.of(option)
+                      : name.stream().map(snap -> snap + ":" + option))
               .toList();
     }
 
     @Override
     public void stateEffects(StatedEffects effects) {
       effects.removesEach("snap", state == State.ABSENT ? name : List.of());
-      name.forEach(
-          snap ->
-              effects.addIf(
-                  state == State.DISABLED && effects.sets(snap, "disabled"),
-                  HostEffect.Kind.DISABLE,
-                  "snap " + snap));
+      name.forEach(snap ->
+          effects.addIf(
+              state == State.DISABLED && effects.sets(snap, "disabled"),
+              HostEffect.Kind.DISABLE,
+              "snap " + snap));
     }
   }
 
@@ -126,10 +124,9 @@ public final class SnapModule implements TaskModule<SnapModule.Spec, SnapModule.
     return Footprint.NONE
         .with(
             spec.name().stream()
-                .map(
-                    name ->
-                        ResourceUse.of(Resource.of("snap", name), present)
-                            .with("channel", spec.channel())))
+                .map(name ->
+                    ResourceUse.of(Resource.of("snap", name), present)
+                        .with("channel", spec.channel())))
         .with(present ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
   }
 

@@ -113,14 +113,13 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
       lines.put("sslclientkey", sslclientkey);
       settings.addTo(lines);
       StringBuilder text = new StringBuilder("[" + name + "]\n");
-      lines.forEach(
-          (key, value) -> {
-            Object known = value instanceof Optional<?> optional ? optional.orElse(null) : value;
-            if (known != null && !known.equals("")) {
-              String word = known instanceof Boolean yes ? (yes ? "1" : "0") : known.toString();
-              text.append(key).append(" = ").append(word).append('\n');
-            }
-          });
+      lines.forEach((key, value) -> {
+        Object known = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+        if (known != null && !known.equals("")) {
+          String word = known instanceof Boolean yes ? (yes ? "1" : "0") : known.toString();
+          text.append(key).append(" = ").append(word).append('\n');
+        }
+      });
       return text.toString();
     }
 

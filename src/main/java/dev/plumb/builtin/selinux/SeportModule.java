@@ -84,12 +84,10 @@ public final class SeportModule implements TaskModule<SeportModule.Spec, Semanag
     return Footprint.NONE
         .with(
             spec.ports().stream()
-                .map(
-                    port ->
-                        ResourceUse.of(
-                                Resource.of("SELinux port", port + "/" + spec.proto()),
-                                spec.state())
-                            .with("setype", spec.setype())))
+                .map(port ->
+                    ResourceUse.of(
+                            Resource.of("SELinux port", port + "/" + spec.proto()), spec.state())
+                        .with("setype", spec.setype())))
         .with(Footprint.Reach.OTHER_FILES);
   }
 

@@ -45,10 +45,10 @@ final class InitScripts {
 
   private static final String SHOW =
       """
-          [ "$init" ] || exit 0
-          echo "$init"
-          if [ -x "/etc/init.d/$1" ]; then boot "$@"; current "$@"; fi
-          """;
+      [ "$init" ] || exit 0
+      echo "$init"
+      if [ -x "/etc/init.d/$1" ]; then boot "$@"; current "$@"; fi
+      """;
 
   private InitScripts() {}
 

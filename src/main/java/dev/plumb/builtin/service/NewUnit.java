@@ -20,10 +20,9 @@ final class NewUnit {
   static Optional<UnitState> of(UnitName unit, EarlierTasks earlier) {
     String template = unit.value().replaceFirst("@.*\\.", "@.");
     return Stream.of("/etc", "/usr/local/lib", "/usr/lib", "/lib")
-        .flatMap(
-            top ->
-                Stream.of(unit.value(), template)
-                    .map(name -> RemotePath.of(top + "/systemd/system/" + name)))
+        .flatMap(top ->
+            Stream.of(unit.value(), template)
+                .map(name -> RemotePath.of(top + "/systemd/system/" + name)))
         .flatMap(file -> earlier.text(file).stream())
         .findFirst()
         .map(Bytes::utf8)

@@ -55,9 +55,8 @@ final class PendingReload {
     String unit = spec.unit().get().value();
     return Stream.of("/etc", "/run", "/lib", "/usr/lib")
         .map(top -> top + "/systemd/system/")
-        .flatMap(
-            directory ->
-                Stream.of(unit, unit.replaceFirst("@.*\\.", "@."))
-                    .flatMap(name -> Stream.of(directory + name, directory + name + ".d")));
+        .flatMap(directory ->
+            Stream.of(unit, unit.replaceFirst("@.*\\.", "@."))
+                .flatMap(name -> Stream.of(directory + name, directory + name + ".d")));
   }
 }

@@ -100,12 +100,11 @@ public final class RollingServiceModule
   public SortedMap<HostName, Diagnostic> obstacles(
       Map<HostName, Spec> specs, Map<HostName, State> states) {
     SortedMap<HostName, Diagnostic> found = new TreeMap<>();
-    states.forEach(
-        (host, state) -> {
-          if (!state.service().exists()) {
-            found.put(host, MissingUnit.unit(requireNonNull(specs.get(host)).name(), host));
-          }
-        });
+    states.forEach((host, state) -> {
+      if (!state.service().exists()) {
+        found.put(host, MissingUnit.unit(requireNonNull(specs.get(host)).name(), host));
+      }
+    });
     return found;
   }
 

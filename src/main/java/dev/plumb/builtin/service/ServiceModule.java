@@ -82,16 +82,14 @@ public final class ServiceModule
         .needs(Resource.of(Resource.PACKAGE, unit.value().replaceFirst("\\.service$", "")))
         .with(
             spec.state().stream()
-                .map(
-                    state ->
-                        ResourceUse.of(
-                            Resource.of(Resource.RUNNING_SERVICE, unit),
-                            state != ServiceSpec.State.STOPPED)))
+                .map(state ->
+                    ResourceUse.of(
+                        Resource.of(Resource.RUNNING_SERVICE, unit),
+                        state != ServiceSpec.State.STOPPED)))
         .with(
             spec.enabled().stream()
-                .map(
-                    enabled ->
-                        ResourceUse.of(Resource.of(Resource.ENABLED_SERVICE, unit), enabled)))
+                .map(enabled ->
+                    ResourceUse.of(Resource.of(Resource.ENABLED_SERVICE, unit), enabled)))
         .with(
             spec.masked().stream()
                 .map(masked -> ResourceUse.of(Resource.of(UnitThings.MASK, unit), masked)));
@@ -104,20 +102,17 @@ public final class ServiceModule
         .with(
             PathUse.Access.NEEDS,
             spec.unit().stream()
-                .flatMap(
-                    unit ->
-                        Stream.of(
-                                Stream.of(
-                                    "/lib/systemd/system/",
-                                    "/usr/lib/systemd/system/",
-                                    "/usr/local/lib/systemd/system/"),
-                                Stream.of("multi-user", "timers", "sockets", "default")
-                                    .filter(_ -> spec.enabled().isPresent())
-                                    .map(
-                                        target ->
-                                            "/etc/systemd/system/" + target + ".target.wants/"))
-                            .flatMap(directories -> directories)
-                            .map(directory -> RemotePath.of(directory + unit)))
+                .flatMap(unit ->
+                    Stream.of(
+                            Stream.of(
+                                "/lib/systemd/system/",
+                                "/usr/lib/systemd/system/",
+                                "/usr/local/lib/systemd/system/"),
+                            Stream.of("multi-user", "timers", "sockets", "default")
+                                .filter(_ -> spec.enabled().isPresent())
+                                .map(target -> "/etc/systemd/system/" + target + ".target.wants/"))
+                        .flatMap(directories -> directories)
+                        .map(directory -> RemotePath.of(directory + unit)))
                 .filter(_ -> found.unit() instanceof UnitState.Found));
   }
 
@@ -191,12 +186,11 @@ public final class ServiceModule
     // A package of that name may have started the unit by then.
     Optional<UnitState> written =
         spec.unit()
-            .filter(
-                unit ->
-                    spec.scope() == ManagerScope.SYSTEM
-                        && !earlier.provide(
-                            Resource.of(
-                                Resource.PACKAGE, unit.value().replaceFirst("\\.service$", ""))))
+            .filter(unit ->
+                spec.scope() == ManagerScope.SYSTEM
+                    && !earlier.provide(
+                        Resource.of(
+                            Resource.PACKAGE, unit.value().replaceFirst("\\.service$", ""))))
             .flatMap(unit -> NewUnit.of(unit, earlier));
     if (written.isPresent() || !earlier.mayProvideAnything()) {
       return written.map(ServiceFound::new).orElse(found);

@@ -124,18 +124,17 @@ final class UnitProbe {
     Map<String, String> properties = ServiceState.properties(ended.out());
     boolean runs = !properties.getOrDefault("ActiveState", "inactive").matches("inactive|failed");
     return parse(ended)
-        .map(
-            state ->
-                state instanceof UnitState.NotFound && runs
-                    ? new UnitState.Found(
-                        LoadState.NOT_FOUND,
-                        constant(ActiveState.class, properties, "ActiveState"),
-                        properties.getOrDefault("SubState", ""),
-                        UnitFileState.NONE,
-                        false,
-                        false,
-                        Optional.empty())
-                    : state);
+        .map(state ->
+            state instanceof UnitState.NotFound && runs
+                ? new UnitState.Found(
+                    LoadState.NOT_FOUND,
+                    constant(ActiveState.class, properties, "ActiveState"),
+                    properties.getOrDefault("SubState", ""),
+                    UnitFileState.NONE,
+                    false,
+                    false,
+                    Optional.empty())
+                : state);
   }
 
   /** Reads an answer of {@code systemctl show --property=... -- UNIT}. */

@@ -27,39 +27,34 @@ final class UnitThings {
     String otherwise = state instanceof UnitState.NotFound ? Thing.ABSENT : Thing.UNKNOWN;
     List<Thing> things = new ArrayList<>();
     spec.enabled()
-        .ifPresent(
-            _ ->
-                things.add(
-                    thing(
-                        spec,
-                        Resource.ENABLED_SERVICE,
-                        unit.flatMap(
-                                found ->
-                                    found.masked() ? Optional.of(false) : found.file().enabled())
-                            .map(Thing::presence)
-                            .orElse(otherwise))));
+        .ifPresent(_ ->
+            things.add(
+                thing(
+                    spec,
+                    Resource.ENABLED_SERVICE,
+                    unit.flatMap(
+                            found -> found.masked() ? Optional.of(false) : found.file().enabled())
+                        .map(Thing::presence)
+                        .orElse(otherwise))));
     spec.state()
-        .ifPresent(
-            _ ->
-                things.add(
-                    thing(
-                        spec,
-                        Resource.RUNNING_SERVICE,
-                        unit.map(
-                                found ->
-                                    Thing.presence(
-                                        found.active() != ActiveState.INACTIVE
-                                            && found.active() != ActiveState.FAILED))
-                            .orElse(otherwise))));
+        .ifPresent(_ ->
+            things.add(
+                thing(
+                    spec,
+                    Resource.RUNNING_SERVICE,
+                    unit.map(found ->
+                            Thing.presence(
+                                found.active() != ActiveState.INACTIVE
+                                    && found.active() != ActiveState.FAILED))
+                        .orElse(otherwise))));
     spec.masked()
-        .ifPresent(
-            masks ->
-                things.add(
-                    masks ? things.size() : 0,
-                    thing(
-                        spec,
-                        MASK,
-                        unit.map(found -> Thing.presence(found.masked())).orElse(otherwise))));
+        .ifPresent(masks ->
+            things.add(
+                masks ? things.size() : 0,
+                thing(
+                    spec,
+                    MASK,
+                    unit.map(found -> Thing.presence(found.masked())).orElse(otherwise))));
     return things;
   }
 
@@ -123,10 +118,9 @@ final class UnitThings {
             new ServiceModule(),
             state.overriddenBy(
                 Value.object("name", left.address().get(0), "scope", left.address().get(1))))
-        .map(
-            found ->
-                found.thing().value().equals(desired.value())
-                    ? new Restorer.Found(found.thing(), Plan.inSync(), UndoScope.NOTHING)
-                    : found);
+        .map(found ->
+            found.thing().value().equals(desired.value())
+                ? new Restorer.Found(found.thing(), Plan.inSync(), UndoScope.NOTHING)
+                : found);
   }
 }

@@ -189,11 +189,10 @@ public final class AuthorizedKeyModule
     return text.lines()
         .filter(line -> !isComment(line))
         .map(line -> KEY.matcher(line.strip()))
-        .allMatch(
-            key ->
-                key.matches()
-                    && (AnsibleRule.KEY_WITH_UNDERSCORE.appliesTo(language)
-                        || !key.group(2).contains("_")));
+        .allMatch(key ->
+            key.matches()
+                && (AnsibleRule.KEY_WITH_UNDERSCORE.appliesTo(language)
+                    || !key.group(2).contains("_")));
   }
 
   private static boolean isComment(String line) {
@@ -257,15 +256,13 @@ public final class AuthorizedKeyModule
         new Permissions(
             Optional.of(ModeChange.of("0700")), Optional.of(spec.user()), Optional.empty());
     return FileEntry.probeFollowingLinks(directory.value())
-        .map(
-            entry ->
-                Optional.of(
-                        "Ansible gives %s to %s, with the mode 0700; plumb leaves the directory as it is. Add a task with the module file, or set \"manage_dir: false\"."
-                            .formatted(directory, spec.user()))
-                    .filter(
-                        _ ->
-                            entry instanceof FileEntry.Present present
-                                && !wanted.changes(directory, present).isEmpty()));
+        .map(entry ->
+            Optional.of(
+                    "Ansible gives %s to %s, with the mode 0700; plumb leaves the directory as it is. Add a task with the module file, or set \"manage_dir: false\"."
+                        .formatted(directory, spec.user()))
+                .filter(_ ->
+                    entry instanceof FileEntry.Present present
+                        && !wanted.changes(directory, present).isEmpty()));
   }
 
   @Override
@@ -295,10 +292,9 @@ public final class AuthorizedKeyModule
             .orElse(spec.key())
             .lines()
             .filter(line -> !isComment(line))
-            .map(
-                line ->
-                    ResourceUse.of(Resource.of(kind, data(line)), spec.state())
-                        .with("line", spec.line(line.strip()))));
+            .map(line ->
+                ResourceUse.of(Resource.of(kind, data(line)), spec.state())
+                    .with("line", spec.line(line.strip()))));
   }
 
   @Override
@@ -454,14 +450,13 @@ public final class AuthorizedKeyModule
     return after.stream()
         .filter(line -> !isComment(line) && !known.contains(data(line)))
         .map(line -> KEY.matcher(line.strip()))
-        .map(
-            key ->
-                !key.matches()
-                    ? "an SSH key"
-                    : "the SSH key "
-                        + (key.group(3) == null
-                            ? "..." + key.group(2).substring(Math.max(0, key.group(2).length() - 8))
-                            : key.group(3)));
+        .map(key ->
+            !key.matches()
+                ? "an SSH key"
+                : "the SSH key "
+                    + (key.group(3) == null
+                        ? "..." + key.group(2).substring(Math.max(0, key.group(2).length() - 8))
+                        : key.group(3)));
   }
 
   private static String count(List<String> lines) {

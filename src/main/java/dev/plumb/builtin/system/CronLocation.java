@@ -75,9 +75,8 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
         .with(entry)
         .with(
             user.stream()
-                .map(
-                    name ->
-                        ResourceUse.of(ResourceUse.Access.NEEDS, Resource.of(Resource.USER, name))))
+                .map(name ->
+                    ResourceUse.of(ResourceUse.Access.NEEDS, Resource.of(Resource.USER, name))))
         .with(PathUse.Access.EDITS, file().stream())
         .with(Footprint.Reach.OTHER_FILES);
   }
@@ -150,9 +149,8 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
       return Plan.inSync();
     }
     Function<Crontab, String> shown =
-        line.andThen(
-            found ->
-                found.map(text -> Bytes.ofLines(List.of(text)).utf8().strip()).orElse("absent"));
+        line.andThen(found ->
+            found.map(text -> Bytes.ofLines(List.of(text)).utf8().strip()).orElse("absent"));
     Step[] steps =
         backup
             ? new Step[] {
@@ -163,13 +161,12 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
     return Plan.of(
         List.of(
             file()
-                .map(
-                    file ->
-                        change.withFileText(
-                            new FileText(
-                                file,
-                                Optional.of(new Content.Inline(table.text())),
-                                new Content.Inline(edited.text()))))
+                .map(file ->
+                    change.withFileText(
+                        new FileText(
+                            file,
+                            Optional.of(new Content.Inline(table.text())),
+                            new Content.Inline(edited.text()))))
                 .orElse(change)),
         new State.Table(edited));
   }
@@ -281,13 +278,12 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
               ? new Step.Run(at.crontab("-r"))
               : at.write(Crontab.of(Bytes.utf8(desired.value())));
       return at.probe()
-          .map(
-              state ->
-                  Restorer.Found.of(
-                      at.table(state),
-                      desired,
-                      Change.of("content", "of the run", "as before", step)
-                          .describedAs("content", "as the run left it", "as it was before")));
+          .map(state ->
+              Restorer.Found.of(
+                  at.table(state),
+                  desired,
+                  Change.of("content", "of the run", "as before", step)
+                      .describedAs("content", "as the run left it", "as it was before")));
     }
     if (left.kind().equals(Thing.CRONTAB_LINE)) {
       return at.probe().map(state -> at.withoutLine(state, left));

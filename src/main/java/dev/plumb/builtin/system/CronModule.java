@@ -316,12 +316,11 @@ public final class CronModule
   @Override
   public Optional<Thing> replaced(Spec spec, State found) {
     return spec.line()
-        .filter(
-            line ->
-                found instanceof State.Table(Crontab table)
-                    && table.lines().contains(Bytes.line(line))
-                    && table.jobNames().stream()
-                        .noneMatch(name -> table.job(name).equals(Optional.of(Bytes.line(line)))))
+        .filter(line ->
+            found instanceof State.Table(Crontab table)
+                && table.lines().contains(Bytes.line(line))
+                && table.jobNames().stream()
+                    .noneMatch(name -> table.job(name).equals(Optional.of(Bytes.line(line)))))
         .map(line -> Thing.named("", Thing.LINE, line, true));
   }
 

@@ -106,11 +106,10 @@ public final class GroupModule
                 .with("gid", spec.gid()))
         .with(
             spec.gid().stream()
-                .map(
-                    _ ->
-                        ResourceUse.of(
-                            ResourceUse.Access.AFFECTS,
-                            Resource.of(Resource.GROUP, spec.name()).number())))
+                .map(_ ->
+                    ResourceUse.of(
+                        ResourceUse.Access.AFFECTS,
+                        Resource.of(Resource.GROUP, spec.name()).number())))
         .with(Footprint.Reach.OTHER_FILES);
   }
 
@@ -172,10 +171,8 @@ public final class GroupModule
             ? new State.Absent()
             : UserProbe.otherOwner(entries, spec.name().value(), uniqueId(spec))
                 .<State>map(State.TakenId::new)
-                .orElseGet(
-                    () ->
-                        new State.Present(
-                            Optional.of(Integer.valueOf(entries.getFirst().get(2))))));
+                .orElseGet(() ->
+                    new State.Present(Optional.of(Integer.valueOf(entries.getFirst().get(2))))));
   }
 
   @Override

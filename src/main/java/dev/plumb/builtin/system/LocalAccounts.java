@@ -10,10 +10,10 @@ final class LocalAccounts {
 
   private static final String ONLY_IN_DIRECTORY =
       """
-    # whether only a directory service has
-    getent "$1" "$2" >/dev/null || exit 1
-    while IFS=: read -r name _ || [ "$name" ]; do [ "$name" != "$2" ] || exit 1; done <"/etc/$1"
-    """;
+      # whether only a directory service has
+      getent "$1" "$2" >/dev/null || exit 1
+      while IFS=: read -r name _ || [ "$name" ]; do [ "$name" != "$2" ] || exit 1; done <"/etc/$1"
+      """;
 
   private LocalAccounts() {}
 

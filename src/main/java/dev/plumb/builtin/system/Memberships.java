@@ -64,9 +64,8 @@ final class Memberships {
                             List.of(getent.out().strip().replaceFirst(".*:", "").split(","))
                                 .contains(user))
                         : UserProbe.unreadable("the group", getent))
-            .map(
-                isMember ->
-                    Restorer.Found.of(left.with(Thing.presence(isMember)), desired, change));
+            .map(isMember ->
+                Restorer.Found.of(left.with(Thing.presence(isMember)), desired, change));
     if (!joins) {
       return membership;
     }

@@ -123,12 +123,10 @@ public final class ModprobeModule
     String loads = spec.persistent() == Persistence.ABSENT ? "/etc/modules-load.d" : "";
     return Probe.output(Command.shell(OTHER_FILES, spec.name(), "/etc/modprobe.d", loads))
         .map(files -> files.lines().findFirst())
-        .map(
-            first ->
-                first.map(
-                    file ->
-                        "%s names the module too. Ansible comments out that line; plumb edits only the files that have the module's name. Remove the line with lineinfile."
-                            .formatted(file)));
+        .map(first ->
+            first.map(file ->
+                "%s names the module too. Ansible comments out that line; plumb edits only the files that have the module's name. Remove the line with lineinfile."
+                    .formatted(file)));
   }
 
   @Override

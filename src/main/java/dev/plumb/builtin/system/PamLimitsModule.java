@@ -145,11 +145,10 @@ public final class PamLimitsModule implements TextFileModule<PamLimitsModule.Spe
     }
     List<Integer> wrong =
         known.stream()
-            .filter(
-                i -> {
-                  String now = fields(lines.get(i))[3];
-                  return !now.equals(spec.over(now));
-                })
+            .filter(i -> {
+              String now = fields(lines.get(i))[3];
+              return !now.equals(spec.over(now));
+            })
             .toList();
     if (known.isEmpty()) {
       lines.add(line(spec, ""));

@@ -76,15 +76,14 @@ record SshKeyOptions(
       return Probe.constant(Optional.empty());
     }
     return Probe.output(Command.shell(FIND, user.value()).withEnvironment(Map.of("KEY", file())))
-        .flatMap(
-            out -> {
-              List<String> lines = out.lines().toList();
-              return lines.isEmpty()
-                  ? Reading.of(Optional.empty())
-                  : lines.size() == 3
-                      ? Reading.of(Optional.of(new Key(lines.get(0), lines.get(1), lines.get(2))))
-                      : Reading.unreadable("The SSH key of the user could not be read: " + out);
-            });
+        .flatMap(out -> {
+          List<String> lines = out.lines().toList();
+          return lines.isEmpty()
+              ? Reading.of(Optional.empty())
+              : lines.size() == 3
+                  ? Reading.of(Optional.of(new Key(lines.get(0), lines.get(1), lines.get(2))))
+                  : Reading.unreadable("The SSH key of the user could not be read: " + out);
+        });
   }
 
   Step create(UserName user) {

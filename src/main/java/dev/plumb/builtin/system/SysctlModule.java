@@ -305,17 +305,16 @@ public final class SysctlModule
     if (found.boot().applies()) {
       files.computeIfAbsent(SysctlAtBoot.dropIn(spec.sysctlFile()), found.boot()::text);
     }
-    files.forEach(
-        (path, text) -> {
-          things.add(PathThings.of(path, text));
-          things.add(
-              Thing.line(
-                  path,
-                  setting(spec, text)
-                      .filter(_ -> values(spec, text).equals(wanted(spec)))
-                      .orElse(spec.name() + "=" + spec.value().orElse("")),
-                  text.text()));
-        });
+    files.forEach((path, text) -> {
+      things.add(PathThings.of(path, text));
+      things.add(
+          Thing.line(
+              path,
+              setting(spec, text)
+                  .filter(_ -> values(spec, text).equals(wanted(spec)))
+                  .orElse(spec.name() + "=" + spec.value().orElse("")),
+              text.text()));
+    });
     return things;
   }
 
@@ -346,16 +345,15 @@ public final class SysctlModule
     SysctlKey key = SysctlKey.of(left.name());
     return probeRunning(key)
         .map(running -> thing(key, running))
-        .map(
-            now ->
-                Restorer.Found.of(
-                    now,
-                    desired,
-                    Change.of(
-                        "value",
-                        now.value(),
-                        desired.value(),
-                        Step.run("sysctl", "-w", key + "=" + desired.value()))));
+        .map(now ->
+            Restorer.Found.of(
+                now,
+                desired,
+                Change.of(
+                    "value",
+                    now.value(),
+                    desired.value(),
+                    Step.run("sysctl", "-w", key + "=" + desired.value()))));
   }
 
   private static Probe<RunningValue> probeRunning(SysctlKey key) {

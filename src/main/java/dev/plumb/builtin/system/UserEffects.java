@@ -37,11 +37,10 @@ final class UserEffects {
     effects
         .found(UserState.class)
         .flatMap(UserEffects::account)
-        .ifPresent(
-            account -> {
-              before.addAll(account.groups());
-              before.add(account.primaryGroup());
-            });
+        .ifPresent(account -> {
+          before.addAll(account.groups());
+          before.add(account.primaryGroup());
+        });
     Set<String> declared = new TreeSet<>(spec.otherGroups().orElse(Set.of()));
     spec.group().ifPresent(group -> declared.add(group.value()));
     for (String group : declared) {
@@ -53,17 +52,12 @@ final class UserEffects {
     }
     effects
         .changes(change -> change.property().equals("groups"))
-        .forEach(
-            change ->
-                Stream.of(change.before().split(","))
-                    .filter(
-                        group ->
-                            PRIVILEGED.contains(group)
-                                && !declared.contains(group)
-                                && !spec.append())
-                    .forEach(
-                        group ->
-                            effects.add(Kind.REMOVE, spec.name() + " from the group " + group)));
+        .forEach(change ->
+            Stream.of(change.before().split(","))
+                .filter(group ->
+                    PRIVILEGED.contains(group) && !declared.contains(group) && !spec.append())
+                .forEach(
+                    group -> effects.add(Kind.REMOVE, spec.name() + " from the group " + group)));
     if (spec.uid().equals(Optional.of(0))
         && !spec.name().value().equals("root")
         && effects.has("user", "uid")) {

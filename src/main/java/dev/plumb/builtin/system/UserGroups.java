@@ -130,10 +130,9 @@ record UserGroups(
   /** Returns the named groups that the user has from a directory service. */
   Set<String> fromDirectory() {
     return requested.entrySet().stream()
-        .filter(
-            group ->
-                joined.containsKey(group.getValue())
-                    && local.filter(ids -> !ids.contains(group.getValue())).isPresent())
+        .filter(group ->
+            joined.containsKey(group.getValue())
+                && local.filter(ids -> !ids.contains(group.getValue())).isPresent())
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }

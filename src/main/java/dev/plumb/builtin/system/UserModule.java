@@ -119,10 +119,8 @@ public final class UserModule
         Footprint.NONE
             .with(user)
             .with(
-                groups.map(
-                    name ->
-                        ResourceUse.of(
-                            ResourceUse.Access.NEEDS, Resource.of(Resource.GROUP, name))))
+                groups.map(name ->
+                    ResourceUse.of(ResourceUse.Access.NEEDS, Resource.of(Resource.GROUP, name))))
             .with(Footprint.Reach.OTHER_FILES);
     if (present && spec.uid().isPresent()) {
       footprint =
@@ -503,12 +501,11 @@ public final class UserModule
       result.put("comment", Value.text(found.comment()));
       found
           .key()
-          .ifPresent(
-              key -> {
-                result.put("ssh_key_file", Value.text(key.file()));
-                result.put("ssh_public_key", Value.text(key.publicKey()));
-                result.put("ssh_fingerprint", Value.text(key.fingerprint()));
-              });
+          .ifPresent(key -> {
+            result.put("ssh_key_file", Value.text(key.file()));
+            result.put("ssh_public_key", Value.text(key.publicKey()));
+            result.put("ssh_fingerprint", Value.text(key.fingerprint()));
+          });
     }
     return result;
   }
@@ -534,13 +531,12 @@ public final class UserModule
     Set<String> groups = found instanceof Present user ? user.groups() : Set.of();
     spec.otherGroups()
         .orElse(Set.of())
-        .forEach(
-            group ->
-                things.add(
-                    Memberships.thing(
-                        found instanceof Present user ? user.memberName(spec) : spec.name(),
-                        group,
-                        groups)));
+        .forEach(group ->
+            things.add(
+                Memberships.thing(
+                    found instanceof Present user ? user.memberName(spec) : spec.name(),
+                    group,
+                    groups)));
     return things;
   }
 

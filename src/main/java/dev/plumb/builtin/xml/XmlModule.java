@@ -192,12 +192,11 @@ public final class XmlModule
   public Probe<EditedFile> probe(Spec spec) {
     FileEntry none = new FileEntry.Missing();
     return spec.xmlstring()
-        .map(
-            text ->
-                Probe.constant(
-                    new EditedFile(
-                        new TextFile.Present(Bytes.utf8(text)),
-                        new TargetFile(none, none, Optional.empty()))))
+        .map(text ->
+            Probe.constant(
+                new EditedFile(
+                    new TextFile.Present(Bytes.utf8(text)),
+                    new TargetFile(none, none, Optional.empty()))))
         .orElseGet(() -> FileEditModule.super.probe(spec));
   }
 
@@ -285,10 +284,9 @@ public final class XmlModule
     Map<String, Value> attributes = new LinkedHashMap<>();
     XmlDocument.attributes(element).stream()
         .filter(name -> !name.matches("xmlns(:.*)?"))
-        .forEach(
-            name ->
-                attributes.put(
-                    name(element.getAttributeNode(name)), Value.text(element.getAttribute(name))));
+        .forEach(name ->
+            attributes.put(
+                name(element.getAttributeNode(name)), Value.text(element.getAttribute(name))));
     Value content =
         spec.content().get() == PrintedContent.ATTRIBUTE
             ? Value.map(attributes)

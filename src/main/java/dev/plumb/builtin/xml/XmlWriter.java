@@ -107,25 +107,24 @@ final class XmlWriter {
 
   private void escape(String text, boolean attribute) {
     text.codePoints()
-        .forEach(
-            c -> {
-              switch (c) {
-                case '<' -> out.append("&lt;");
-                case '>' -> out.append("&gt;");
-                case '&' -> out.append("&amp;");
-                case '\r' -> out.append("&#13;");
-                case '"' -> out.append(attribute ? "&quot;" : "\"");
-                case '\n' -> out.append(attribute ? "&#10;" : "\n");
-                case '\t' -> out.append(attribute ? "&#9;" : "\t");
-                default -> {
-                  if (c < ' ' || c == 0xFFFE || c == 0xFFFF || (c >= 0xD800 && c < 0xE000)) {
-                    throw new IllegalArgumentException(
-                        "XML cannot contain the character U+%04X.".formatted(c));
-                  }
-                  String character = Character.toString(c);
-                  out.append(c < 128 || encoder.canEncode(character) ? character : "&#" + c + ";");
-                }
+        .forEach(c -> {
+          switch (c) {
+            case '<' -> out.append("&lt;");
+            case '>' -> out.append("&gt;");
+            case '&' -> out.append("&amp;");
+            case '\r' -> out.append("&#13;");
+            case '"' -> out.append(attribute ? "&quot;" : "\"");
+            case '\n' -> out.append(attribute ? "&#10;" : "\n");
+            case '\t' -> out.append(attribute ? "&#9;" : "\t");
+            default -> {
+              if (c < ' ' || c == 0xFFFE || c == 0xFFFF || (c >= 0xD800 && c < 0xE000)) {
+                throw new IllegalArgumentException(
+                    "XML cannot contain the character U+%04X.".formatted(c));
               }
-            });
+              String character = Character.toString(c);
+              out.append(c < 128 || encoder.canEncode(character) ? character : "&#" + c + ";");
+            }
+          }
+        });
   }
 }

@@ -189,15 +189,14 @@ public final class AdoptCommand implements Subcommand<AdoptCommand.Options> {
   }
 
   private static Stage check(LoadedProject project, RunHooks hooks, Consumer<Event> follower) {
-    return Stage.of(
-        events ->
-            project
-                .runner()
-                .runSilently(
-                    project.playbooks(),
-                    project.inventory(),
-                    follower.andThen(events::accept)::accept,
-                    hooks));
+    return Stage.of(events ->
+        project
+            .runner()
+            .runSilently(
+                project.playbooks(),
+                project.inventory(),
+                follower.andThen(events::accept)::accept,
+                hooks));
   }
 
   private static HostName onlyHost(LoadedProject project) {

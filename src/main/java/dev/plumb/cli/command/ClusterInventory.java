@@ -106,12 +106,11 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
         name,
         target,
         resolve(inner)
-            .orElseThrow(
-                () ->
-                    Flags.invalid(
-                        "--hosts",
-                        "has \"%s\", which has no IPv4 address that other hosts can reach. Write %s=ADDRESS"
-                            .formatted(inner, name))));
+            .orElseThrow(() ->
+                Flags.invalid(
+                    "--hosts",
+                    "has \"%s\", which has no IPv4 address that other hosts can reach. Write %s=ADDRESS"
+                        .formatted(inner, name))));
   }
 
   private static Optional<InetAddress> resolve(String target) {
@@ -230,7 +229,8 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
       steps.add(
           """
           These hosts have public addresses: %s. In inventory/hosts.yml, give each its private
-          address as cluster_address, or accept the risk with cluster_allow_public: true."""
+          address as cluster_address, or accept the risk with cluster_allow_public: true.\
+          """
               .formatted(String.join(", ", exposed)));
     }
     if (stack.equals("mesos")) {
@@ -243,7 +243,8 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
           calicoctl_checksum    sha256: and the digits that this prints:
               curl -fL https://github.com/projectcalico/calicoctl/releases/download/v1.1.3/calicoctl | sha256sum
           calico_node_archive   only if the hosts cannot pull quay.io/calico/node:v1.1.3
-          calico_ipip: always   only on a network that checks source addresses, as most clouds do""");
+          calico_ipip: always   only on a network that checks source addresses, as most clouds do\
+          """);
     }
     return steps;
   }

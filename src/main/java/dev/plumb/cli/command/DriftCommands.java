@@ -82,10 +82,9 @@ record DriftCommands(ParseResult typed, List<Playbook> playbooks, Redaction reda
     }
     // Quotes could hide a credential from the filter.
     return words.stream()
-            .anyMatch(
-                word ->
-                    USED_UP.matcher(word).matches()
-                        || PrintedCommands.ifExact(word, redaction::filter).isEmpty())
+            .anyMatch(word ->
+                USED_UP.matcher(word).matches()
+                    || PrintedCommands.ifExact(word, redaction::filter).isEmpty())
         ? Optional.empty()
         : PrintedCommands.ifExact(
             "plumb " + command + " " + ShellQuote.arguments(words), redaction::apply);

@@ -49,9 +49,8 @@ final class EncryptedValues implements Decryption {
     Map<String, Value> all = new LinkedHashMap<>();
     entries
         .map()
-        .forEach(
-            (name, inner) ->
-                all.put(name, isSecret(name, inner) ? Value.text(Secret.MASK) : masked(inner)));
+        .forEach((name, inner) ->
+            all.put(name, isSecret(name, inner) ? Value.text(Secret.MASK) : masked(inner)));
     return Value.map(all);
   }
 

@@ -101,12 +101,12 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
         Files.exists(target.resolve(StarterProject.GITIGNORE), LinkOption.NOFOLLOW_LINKS);
     int files = StarterProject.project(schema.get(), !hasGitignore, target).writeTo(target);
     return """
-        Wrote %d files to %s. Next, in that directory:
-            plumb check              # shows what would change: one file in your home directory
-            plumb apply              # makes the changes
-            plumb test roles/%s   # tests the role on a disposable host
-        Then put your hosts into inventory/hosts.yml.
-        """
+    Wrote %d files to %s. Next, in that directory:
+        plumb check              # shows what would change: one file in your home directory
+        plumb apply              # makes the changes
+        plumb test roles/%s   # tests the role on a disposable host
+    Then put your hosts into inventory/hosts.yml.
+    """
             .formatted(
                 files, shown.toString().equals(".") ? "this directory" : shown, StarterProject.ROLE)
         + (hasGitignore

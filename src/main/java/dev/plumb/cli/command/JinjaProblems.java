@@ -48,11 +48,10 @@ public final class JinjaProblems {
     boolean onlyTemplates = sources.stream().allMatch(source -> source.name().endsWith(".ftl"));
     if (problems.size() == 1 || onlyTemplates || (jinja == freeMarker && errors.size() <= MANY)) {
       return problems.stream()
-          .map(
-              each ->
-                  first.equals(Optional.of(each))
-                      ? each.withDetail(each.detail() + "\n" + REMEDY)
-                      : each)
+          .map(each ->
+              first.equals(Optional.of(each))
+                  ? each.withDetail(each.detail() + "\n" + REMEDY)
+                  : each)
           .toList();
     }
     return List.of(

@@ -71,25 +71,21 @@ final class KeptRuns {
                   changers.addAll(each.changers());
                   if (readsChanges) {
                     each.changes()
-                        .forEach(
-                            (id, things) ->
-                                changes.merge(
-                                    id,
-                                    things,
-                                    (one, other) ->
-                                        Stream.concat(one.stream(), other.stream())
-                                            .collect(Collectors.toCollection(LinkedHashSet::new))));
+                        .forEach((id, things) ->
+                            changes.merge(
+                                id,
+                                things,
+                                (one, other) ->
+                                    Stream.concat(one.stream(), other.stream())
+                                        .collect(Collectors.toCollection(LinkedHashSet::new))));
                   }
                 });
     for (HostLogs host : logs) {
       problems.addAll(host.problems());
       saved.addAll(host.all());
       host.all()
-          .forEach(
-              log ->
-                  hostsOfRuns
-                      .computeIfAbsent(log.run().id(), _ -> new TreeSet<>())
-                      .add(host.host()));
+          .forEach(log ->
+              hostsOfRuns.computeIfAbsent(log.run().id(), _ -> new TreeSet<>()).add(host.host()));
     }
     saved.sort(Comparator.comparing((HostLogs.Stored each) -> each.run().id()).reversed());
   }
@@ -168,16 +164,14 @@ final class KeptRuns {
     Set<String> undone =
         saved.stream().map(each -> each.run().undoes()).collect(Collectors.toSet());
     return undoable().stream()
-        .filter(
-            each ->
-                run.kind().equals(SavedRun.APPLY)
-                    && each.owner().equals(run.owner())
-                    && each.id().compareTo(run.id()) < 0)
-        .takeWhile(
-            each ->
-                each.kind().equals(SavedRun.APPLY)
-                    && !undone.contains(each.id())
-                    && logsOf(each).anyMatch(HostLogs.Stored::failed))
+        .filter(each ->
+            run.kind().equals(SavedRun.APPLY)
+                && each.owner().equals(run.owner())
+                && each.id().compareTo(run.id()) < 0)
+        .takeWhile(each ->
+            each.kind().equals(SavedRun.APPLY)
+                && !undone.contains(each.id())
+                && logsOf(each).anyMatch(HostLogs.Stored::failed))
         .toList();
   }
 
@@ -214,10 +208,9 @@ final class KeptRuns {
               + candidates());
     }
     if (changers.stream()
-        .anyMatch(
-            each ->
-                each.beforeGap().contains(latest.id())
-                    || each.runs().stream().anyMatch(by -> hides(by, latest)))) {
+        .anyMatch(each ->
+            each.beforeGap().contains(latest.id())
+                || each.runs().stream().anyMatch(by -> hides(by, latest)))) {
       throw new BadInputException(
           "Last run not kept",
           "The last run that changed these hosts had no keep_undo, an older plumb, or other names for them. To undo an earlier one, name its ID:"
@@ -241,13 +234,12 @@ final class KeptRuns {
         .map(HostLogs.Stored::run)
         .filter(run -> run.id().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "Nothing to undo",
-                    "No host has kept the state before the run \"%s\". Hosts keep it for runs that change them, if the setting keep_undo or --keep-undo is above 0. For a run on other hosts, name their inventory with -i."
-                            .formatted(id)
-                        + (undoable().isEmpty() ? "" : " They have:" + candidates())));
+        .orElseThrow(() ->
+            new BadInputException(
+                "Nothing to undo",
+                "No host has kept the state before the run \"%s\". Hosts keep it for runs that change them, if the setting keep_undo or --keep-undo is above 0. For a run on other hosts, name their inventory with -i."
+                        .formatted(id)
+                    + (undoable().isEmpty() ? "" : " They have:" + candidates())));
   }
 
   String candidates() {

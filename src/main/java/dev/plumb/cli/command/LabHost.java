@@ -90,16 +90,14 @@ final class LabHost {
   private static Stream<String> groupsOf(List<Playbook> playbooks) {
     return playbooks.stream()
         .flatMap(playbook -> playbook.plays().stream())
-        .flatMap(
-            play ->
-                play.hosts() instanceof Value.Items items
-                    ? items.list().stream()
-                    : Stream.of(play.hosts()))
+        .flatMap(play ->
+            play.hosts() instanceof Value.Items items
+                ? items.list().stream()
+                : Stream.of(play.hosts()))
         .flatMap(pattern -> Stream.of(pattern.toString().split("[,:]")))
         .map(term -> term.strip().replaceFirst("^&", "").replaceFirst("\\[.*", "").replace("*", ""))
-        .filter(
-            term ->
-                term.matches("[\\w.-]+") && !term.matches("localhost|127\\.0\\.0\\.1|ungrouped"));
+        .filter(term ->
+            term.matches("[\\w.-]+") && !term.matches("localhost|127\\.0\\.0\\.1|ungrouped"));
   }
 
   /** Returns whether a connection leads to this host: variables can lead a task elsewhere. */

@@ -57,12 +57,11 @@ public final class LabScript {
     Path script =
         environment
             .findFile("lab/lab")
-            .orElseThrow(
-                () ->
-                    new BadInputException(
-                        "Lab script not found",
-                        "The script lab/lab exists neither in the working directory nor next to"
-                            + " plumb. The sources and the tar file of plumb contain it."));
+            .orElseThrow(() ->
+                new BadInputException(
+                    "Lab script not found",
+                    "The script lab/lab exists neither in the working directory nor next to"
+                        + " plumb. The sources and the tar file of plumb contain it."));
     return run(script, words, Process::waitFor, environment);
   }
 

@@ -235,22 +235,20 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
   /** Keeps one report of each mistake: an error rather than a warning. */
   private static List<Diagnostic> eachOnce(Set<Diagnostic> found) {
     Map<List<Object>, Diagnostic> once = new LinkedHashMap<>();
-    found.forEach(
-        problem ->
-            once.merge(
-                ProblemKind.identity(problem),
-                problem,
-                (first, later) -> later.isError() && !first.isError() ? later : first));
+    found.forEach(problem ->
+        once.merge(
+            ProblemKind.identity(problem),
+            problem,
+            (first, later) -> later.isError() && !first.isError() ? later : first));
     Set<String> failing =
         found.stream()
             .filter(Diagnostic::isError)
             .map(problem -> problem.place().source().text())
             .collect(Collectors.toSet());
     return once.values().stream()
-        .filter(
-            problem ->
-                !LintRule.of(problem).equals(Optional.of(LintRule.INVALID_TEMPLATE))
-                    || !failing.contains(problem.place().source().text()))
+        .filter(problem ->
+            !LintRule.of(problem).equals(Optional.of(LintRule.INVALID_TEMPLATE))
+                || !failing.contains(problem.place().source().text()))
         .toList();
   }
 
@@ -332,17 +330,15 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
   /** Adds the names of the rules, which comments and plumb.yml use, to the summaries. */
   private static List<Diagnostic> withRules(List<Diagnostic> found) {
     return found.stream()
-        .map(
-            problem ->
-                LintRule.of(problem)
-                    .map(
-                        rule ->
-                            Diagnostic.warning(
-                                    problem.summary() + " [" + rule.id() + "]",
-                                    problem.place(),
-                                    problem.detail())
-                                .withContext(problem.context()))
-                    .orElse(problem))
+        .map(problem ->
+            LintRule.of(problem)
+                .map(rule ->
+                    Diagnostic.warning(
+                            problem.summary() + " [" + rule.id() + "]",
+                            problem.place(),
+                            problem.detail())
+                        .withContext(problem.context()))
+                .orElse(problem))
         .toList();
   }
 

@@ -56,12 +56,11 @@ final class MainPlaybook {
     }
     return List.of(
         find(environment)
-            .orElseThrow(
-                () ->
-                    new ParameterException(
-                        given.commandSpec().commandLine(),
-                        "Missing required parameter: 'PLAYBOOK'. This directory has no site.yml, so "
-                            + remedy(environment))));
+            .orElseThrow(() ->
+                new ParameterException(
+                    given.commandSpec().commandLine(),
+                    "Missing required parameter: 'PLAYBOOK'. This directory has no site.yml, so "
+                        + remedy(environment))));
   }
 
   /** Settings and the inventory are read from the working directory only. */
@@ -69,9 +68,8 @@ final class MainPlaybook {
     Path here = environment.workingDirectory().toAbsolutePath().normalize();
     return ProjectSettings.directoryAround(here)
         .filter(top -> !top.equals(here))
-        .map(
-            top ->
-                "run plumb in the project's directory, after \"cd " + here.relativize(top) + "\"")
+        .map(top ->
+            "run plumb in the project's directory, after \"cd " + here.relativize(top) + "\"")
         .orElse("name a playbook");
   }
 }

@@ -71,37 +71,31 @@ record OtherPlaybooks(HostOptions hosts, ProcessEnvironment environment) {
   private static Stream<Path> below(Path directory, int depth) {
     return LintTargets.entries(directory).stream()
         .filter(Files::isReadable)
-        .flatMap(
-            entry -> {
-              if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                return Stream.of(entry)
-                    .filter(
-                        file -> file.toString().matches(".*\\.ya?ml") && Files.isRegularFile(file));
-              }
-              return depth == 0
-                      || WITHOUT_PLAYBOOKS.contains("" + entry.getFileName())
-                      || Files.exists(entry.resolve(".git"))
-                      || ProjectSettings.directoryAround(entry).equals(Optional.of(entry))
-                  ? Stream.empty()
-                  : below(entry, depth - 1);
-            });
+        .flatMap(entry -> {
+          if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+            return Stream.of(entry)
+                .filter(file -> file.toString().matches(".*\\.ya?ml") && Files.isRegularFile(file));
+          }
+          return depth == 0
+                  || WITHOUT_PLAYBOOKS.contains("" + entry.getFileName())
+                  || Files.exists(entry.resolve(".git"))
+                  || ProjectSettings.directoryAround(entry).equals(Optional.of(entry))
+              ? Stream.empty()
+              : below(entry, depth - 1);
+        });
   }
 
   /** A file with a syntax error counts if it looks like a playbook. */
   private static boolean isPlaybook(Path file) {
     return YamlReader.readFile(file, file.toString(), Place.NONE, new Diagnostics())
-        .map(
-            top ->
-                top instanceof Value.Items plays
-                    && plays.list().stream()
-                        .anyMatch(
-                            play ->
-                                play instanceof Value.Entries keys
-                                    && keys.map().keySet().stream()
-                                        .anyMatch(
-                                            key ->
-                                                key.equals("hosts")
-                                                    || key.endsWith("import_playbook"))))
+        .map(top ->
+            top instanceof Value.Items plays
+                && plays.list().stream()
+                    .anyMatch(play ->
+                        play instanceof Value.Entries keys
+                            && keys.map().keySet().stream()
+                                .anyMatch(
+                                    key -> key.equals("hosts") || key.endsWith("import_playbook"))))
         .orElseGet(() -> LintTargets.isPlaybook(file));
   }
 

@@ -196,10 +196,8 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
           ? Stream.concat(
                   RunWords.withoutRepeated(plan.get().arguments(environment), given).stream(),
                   Stream.of("--safe")
-                      .filter(
-                          _ ->
-                              !Flags.has(given, "--safe")
-                                  && ProjectSettings.isOn("safe", environment)))
+                      .filter(_ ->
+                          !Flags.has(given, "--safe") && ProjectSettings.isOn("safe", environment)))
               .toList()
           : new RunHistory(environment)
               .wordsToResume(resumed.get(), recorded -> RunWords.withoutRepeated(recorded, given));
@@ -207,15 +205,13 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
 
     private static Optional<PlanUse.Apply> plan(ParseResult given, ProcessEnvironment environment) {
       return Flags.text(given, "--plan")
-          .map(
-              file ->
-                  new PlanUse.Apply(
-                      Path.of(file),
-                      Flags.has(given, "--allow-unknown"),
-                      Flags.has(given, "--allow-declared"),
-                      Flags.text(given, "--approve"),
-                      Flags.text(given, "--reviewed")
-                          .map(environment.workingDirectory()::resolve)));
+          .map(file ->
+              new PlanUse.Apply(
+                  Path.of(file),
+                  Flags.has(given, "--allow-unknown"),
+                  Flags.has(given, "--allow-declared"),
+                  Flags.text(given, "--approve"),
+                  Flags.text(given, "--reviewed").map(environment.workingDirectory()::resolve)));
     }
   }
 
@@ -306,13 +302,12 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       }
       return environment
           .findFile(DEFAULT_PLAYBOOK)
-          .orElseThrow(
-              () ->
-                  new BadInputException(
-                      "Playbook not found",
-                      "The default playbook "
-                          + DEFAULT_PLAYBOOK
-                          + " does not exist. Name a playbook:\n    plumb up PLAYBOOK"))
+          .orElseThrow(() ->
+              new BadInputException(
+                  "Playbook not found",
+                  "The default playbook "
+                      + DEFAULT_PLAYBOOK
+                      + " does not exist. Name a playbook:\n    plumb up PLAYBOOK"))
           .toString();
     }
   }
@@ -343,10 +338,9 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
             Stream.of(alsoExcluded))
         .filter(other -> Flags.has(given, option) && Flags.has(given, other))
         .findFirst()
-        .ifPresent(
-            other -> {
-              throw Flags.invalid(option, "cannot be combined with " + other);
-            });
+        .ifPresent(other -> {
+          throw Flags.invalid(option, "cannot be combined with " + other);
+        });
   }
 
   static void declareSafe(CommandSpec spec) {
@@ -462,28 +456,26 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     return options
         .plan()
         .map(use -> new SavedPlans(runner).run(use, playbooks, inventory))
-        .orElseGet(
-            () -> {
-              ProjectScope project = new OtherPlaybooks(hosts, environment).around(playbooks);
-              Optional<Reversal.Prune> prune =
-                  Optional.of(
-                          new Reversal.Prune(
-                              RunWords.values(hosts.words(), ALSO),
-                              RunWords.values(hosts.words(), FORGET),
-                              _ -> true,
-                              project,
-                              false))
-                      .filter(_ -> hosts.words().contains(PRUNE));
-              RunHooks hooks =
-                  RunHooks.NONE.followedBy(
-                      run ->
-                          Aftercare.withAdditions(run, project, hosts.words().contains(UNDECLARED))
-                              .replacing(prune));
-              return prune.isPresent() && hosts.run().mode() == Mode.APPLY
-                  ? runner.applyAndPrune(
-                      playbooks, loaded, hooks, recorders.apply(playbooks), prune.get())
-                  : runner.run(playbooks, loaded, hooks, recorders.apply(playbooks));
-            });
+        .orElseGet(() -> {
+          ProjectScope project = new OtherPlaybooks(hosts, environment).around(playbooks);
+          Optional<Reversal.Prune> prune =
+              Optional.of(
+                      new Reversal.Prune(
+                          RunWords.values(hosts.words(), ALSO),
+                          RunWords.values(hosts.words(), FORGET),
+                          _ -> true,
+                          project,
+                          false))
+                  .filter(_ -> hosts.words().contains(PRUNE));
+          RunHooks hooks =
+              RunHooks.NONE.followedBy(run ->
+                  Aftercare.withAdditions(run, project, hosts.words().contains(UNDECLARED))
+                      .replacing(prune));
+          return prune.isPresent() && hosts.run().mode() == Mode.APPLY
+              ? runner.applyAndPrune(
+                  playbooks, loaded, hooks, recorders.apply(playbooks), prune.get())
+              : runner.run(playbooks, loaded, hooks, recorders.apply(playbooks));
+        });
   }
 
   static LiveInventory inventory(Options options, ProcessEnvironment environment) {

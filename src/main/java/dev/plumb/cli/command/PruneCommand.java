@@ -93,24 +93,22 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
   private static int runOnHosts(Options options, LoadedProject project) {
     ProcessEnvironment environment = project.runner().environment();
     return withFormerHosts(project)
-        .reverse(
-            prompter ->
-                new Reversal.Prune(
-                    options.named(),
-                    options.forgotten(),
-                    count ->
-                        options.confirmed()
-                            || prompter
-                                .prompt(
-                                    "Remove %d leftover%s? (y/N) "
-                                        .formatted(count, count == 1 ? "" : "s"),
-                                    false)
-                                .orElse("")
-                                .strip()
-                                .matches("(?i)y|yes"),
-                    new OtherPlaybooks(options.run().hosts(), environment)
-                        .around(project.playbooks()),
-                    false));
+        .reverse(prompter ->
+            new Reversal.Prune(
+                options.named(),
+                options.forgotten(),
+                count ->
+                    options.confirmed()
+                        || prompter
+                            .prompt(
+                                "Remove %d leftover%s? (y/N) "
+                                    .formatted(count, count == 1 ? "" : "s"),
+                                false)
+                            .orElse("")
+                            .strip()
+                            .matches("(?i)y|yes"),
+                new OtherPlaybooks(options.run().hosts(), environment).around(project.playbooks()),
+                false));
   }
 
   /** A limit that matches no host of any play selects hosts that have left the playbook. */

@@ -83,11 +83,10 @@ public final class RecordCommand implements Subcommand<RecordCommand.Options> {
             Comparator.comparing(RecordReview.Holding::host)
                 .thenComparing(RecordReview.Holding::who))
         .flatMap(each -> lines(each, options).stream())
-        .forEach(
-            line ->
-                environment
-                    .out()
-                    .println(Redaction.withoutControls(environment.redaction().filter(line))));
+        .forEach(line ->
+            environment
+                .out()
+                .println(Redaction.withoutControls(environment.redaction().filter(line))));
     if (found.isEmpty() && problems.isEmpty()) {
       environment.out().println("The hosts have recorded nothing.");
     }
@@ -95,13 +94,12 @@ public final class RecordCommand implements Subcommand<RecordCommand.Options> {
         Stream.concat(options.adopted().stream(), options.dropped().stream())
             .filter(name -> found.stream().noneMatch(each -> each.names().contains(name)))
             .toList();
-    unknown.forEach(
-        name ->
-            problems.add(
-                Diagnostic.error(
-                    "No such holder",
-                    "\"%s\" is no ID of another holder, and no former playbook, host or inventory. Without options, the command lists the holders."
-                        .formatted(name))));
+    unknown.forEach(name ->
+        problems.add(
+            Diagnostic.error(
+                "No such holder",
+                "\"%s\" is no ID of another holder, and no former playbook, host or inventory. Without options, the command lists the holders."
+                    .formatted(name))));
     environment.printProblems(problems.stream().distinct().toList());
     ExitStatus status = ExitStatus.of(ended, RunOptions.Mode.APPLY);
     return (status == ExitStatus.DONE && !unknown.isEmpty() ? ExitStatus.BAD_INPUT : status)

@@ -48,10 +48,9 @@ final class RunList {
   /** Returns the released columns, which scripts parse up to the end of the line. */
   static List<String> plain(List<RecordedRun> runs) {
     return runs.stream()
-        .map(
-            run ->
-                "%-20s  %-12s  %s"
-                    .formatted(run.id(), ending(run), ShellQuote.arguments(run.command())))
+        .map(run ->
+            "%-20s  %-12s  %s"
+                .formatted(run.id(), ending(run), ShellQuote.arguments(run.command())))
         .toList();
   }
 

@@ -80,10 +80,8 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
             sources.stream()
                 .map(file -> (isHere ? working.relativize(file) : file).toString())
                 .toList())
-        .filter(
-            _ ->
-                checkout().isOtherInventory(names)
-                    && sources.size() == names.split(",", -1).length);
+        .filter(_ ->
+            checkout().isOtherInventory(names) && sources.size() == names.split(",", -1).length);
   }
 
   private static boolean hasNoProgram(Path source) {
@@ -96,13 +94,12 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
   RunToUndo withItsInventory() {
     return itsInventory()
         .filter(_ -> !options.hasOwnInventory())
-        .map(
-            sources -> {
-              LoadedProject its =
-                  LoadedProject.of(
-                      options.run(), hosts().withInventory(sources), playbooks(), environment());
-              return new RunToUndo(options, its, new KeptRuns(its), run);
-            })
+        .map(sources -> {
+          LoadedProject its =
+              LoadedProject.of(
+                  options.run(), hosts().withInventory(sources), playbooks(), environment());
+          return new RunToUndo(options, its, new KeptRuns(its), run);
+        })
         .orElse(this);
   }
 
@@ -116,18 +113,14 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
     // Hosts that add_host has created need an inventory of their own.
     boolean hasHosts =
         itsInventory()
-            .map(
-                sources ->
-                    LoadedProject.of(
-                            options.run(),
-                            hosts().withInventory(sources),
-                            playbooks(),
-                            environment())
-                        .inventory()
-                        .current()
-                        .hosts()
-                        .stream()
-                        .anyMatch(host -> kept.hostsOf(run).contains(host.value())))
+            .map(sources ->
+                LoadedProject.of(
+                        options.run(), hosts().withInventory(sources), playbooks(), environment())
+                    .inventory()
+                    .current()
+                    .hosts()
+                    .stream()
+                    .anyMatch(host -> kept.hostsOf(run).contains(host.value())))
             .orElse(true);
     return Optional.of(names).filter(_ -> hasHosts);
   }
@@ -154,14 +147,11 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
   private boolean mayHaveChangedDownHost(RecordedRun recorded) {
     return recorded
         .end()
-        .map(
-            end ->
-                kept.down().stream()
-                    .flatMap(host -> Stream.ofNullable(end.hosts().get(host)))
-                    .anyMatch(
-                        host ->
-                            host.changed() + host.failed() > 0
-                                || (host.unreachable() && host.ok() > 0)))
+        .map(end ->
+            kept.down().stream()
+                .flatMap(host -> Stream.ofNullable(end.hosts().get(host)))
+                .anyMatch(host ->
+                    host.changed() + host.failed() > 0 || (host.unreachable() && host.ok() > 0)))
         .orElse(true);
   }
 
@@ -209,17 +199,14 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
     hosts()
         .run()
         .extraVars()
-        .forEach(
-            (name, value) -> {
-              if (isRecalled
-                  || options.ownVariables().contains(name)
-                  || name.startsWith("ansible_")) {
-                all.put(name, value);
-              } else if (run.kind().isEmpty()) {
-                // The run of an older plumb does not show its variables.
-                all.putIfAbsent(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (isRecalled || options.ownVariables().contains(name) || name.startsWith("ansible_")) {
+            all.put(name, value);
+          } else if (run.kind().isEmpty()) {
+            // The run of an older plumb does not show its variables.
+            all.putIfAbsent(name, value);
+          }
+        });
     return all;
   }
 
@@ -230,14 +217,13 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
         own.equals(hosts().run()) && hasItsPlaybooks()
             ? project
             : LoadedProject.of(options.run(), hosts().with(own), playbooks(), environment());
-    return loaded.reverse(
-        _ ->
-            new Reversal.Undo(
-                run,
-                loaded.allHosts(),
-                kept.unfinishedUndoOf(run),
-                options.partial(),
-                otherInventory(),
-                kept.failedBefore(run).stream().map(SavedRun::id).toList()));
+    return loaded.reverse(_ ->
+        new Reversal.Undo(
+            run,
+            loaded.allHosts(),
+            kept.unfinishedUndoOf(run),
+            options.partial(),
+            otherInventory(),
+            kept.failedBefore(run).stream().map(SavedRun::id).toList()));
   }
 }

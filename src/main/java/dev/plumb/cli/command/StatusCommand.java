@@ -53,12 +53,11 @@ public final class StatusCommand implements Subcommand<StatusCommand.Options> {
     Path playbook =
         environment
             .findFile(PLAYBOOK)
-            .orElseThrow(
-                () ->
-                    new BadInputException(
-                        "Playbook not found",
-                        PLAYBOOK
-                            + " does not exist. Run this command in a project of \"plumb init --cluster\"."));
+            .orElseThrow(() ->
+                new BadInputException(
+                    "Playbook not found",
+                    PLAYBOOK
+                        + " does not exist. Run this command in a project of \"plumb init --cluster\"."));
     return new Options(
         PlaybookCommand.read(List.of(playbook.toString()), Mode.CHECK, given, environment),
         Flags.has(given, "--json"));

@@ -148,12 +148,11 @@ public final class TestCommand implements Subcommand<ToIntFunction<ProcessEnviro
     return Stream.of(Path.of(name), Path.of("roles").resolve(name))
         .filter(path -> Files.isRegularFile(path) || RolePlay.isRole(path))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "Role not found",
-                    "%s is neither a playbook nor a role: a directory with tasks/main.yml, here or in the directory roles."
-                        .formatted(name)));
+        .orElseThrow(() ->
+            new BadInputException(
+                "Role not found",
+                "%s is neither a playbook nor a role: a directory with tasks/main.yml, here or in the directory roles."
+                    .formatted(name)));
   }
 
   @Override

@@ -119,10 +119,9 @@ record TwinCommand(ParseResult given, ProcessEnvironment environment) {
   private String subject() {
     List<Object> parts = new ArrayList<>(List.of(ProcessEnvironment.version(), playbook()));
     given.matchedOptions().stream()
-        .filter(
-            option ->
-                !Set.of(BASE, STRICT, "--report", "--keep", "--color", "--ignore")
-                    .contains(option.longestName()))
+        .filter(option ->
+            !Set.of(BASE, STRICT, "--report", "--keep", "--color", "--ignore")
+                .contains(option.longestName()))
         .forEach(option -> parts.add(option.longestName() + option.originalStringValues()));
     return Bytes.utf8(parts.toString()).sha256().hex();
   }

@@ -165,22 +165,20 @@ record TwinStage(String name, TwinCommand command) {
     Path top = Path.of(text("top"));
     return Stream.of(text("edited").split("\0"))
         .filter(name -> !name.isEmpty())
-        .map(
-            name ->
-                new ChangedFile(
-                    name,
-                    ChangedFile.real(top.resolve(name)),
-                    Optional.of(SHARED.resolve("former").resolve(name)).filter(Files::exists)))
+        .map(name ->
+            new ChangedFile(
+                name,
+                ChangedFile.real(top.resolve(name)),
+                Optional.of(SHARED.resolve("former").resolve(name)).filter(Files::exists)))
         .toList();
   }
 
   private Optional<String> unread(HostOptions hosts) {
     return Optional.of(hosts.vault().unread())
         .filter(files -> !files.isEmpty())
-        .map(
-            files ->
-                "Without a vault password, the secrets of %s are left out. Only %s can replace them."
-                    .formatted(String.join(", ", files), command.files().path("vars")));
+        .map(files ->
+            "Without a vault password, the secrets of %s are left out. Only %s can replace them."
+                .formatted(String.join(", ", files), command.files().path("vars")));
   }
 
   private List<Playbook> read(Path file, HostOptions hosts, ModuleRegistry modules) {

@@ -121,16 +121,14 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
     Optional<RecordedRun> recalled =
         (isLast ? history.ids().stream() : Stream.of(id))
             .flatMap(each -> history.find(each).stream())
-            .filter(
-                run ->
-                    !run.isCheck()
-                        && !run.command().isEmpty()
-                        && run.end()
-                            .map(
-                                end ->
-                                    end.hosts().values().stream()
-                                        .anyMatch(host -> host.changed() + host.failed() > 0))
-                            .orElse(true))
+            .filter(run ->
+                !run.isCheck()
+                    && !run.command().isEmpty()
+                    && run.end()
+                        .map(end ->
+                            end.hosts().values().stream()
+                                .anyMatch(host -> host.changed() + host.failed() > 0))
+                        .orElse(true))
             .filter(run -> !isLast || mayBeLast(run.command(), inventory, environment))
             .findFirst();
     List<String> command = recalled.map(RecordedRun::command).orElse(List.of(""));
@@ -334,9 +332,8 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
             : own;
     shown.stream()
         .map(run -> environment.redaction().filter(kept.describeWithChanges(run)))
-        .flatMap(
-            line ->
-                environment.terminals().out() ? TextTable.wrapped(line).stream() : Stream.of(line))
+        .flatMap(line ->
+            environment.terminals().out() ? TextTable.wrapped(line).stream() : Stream.of(line))
         .forEach(environment.out()::println);
     if (shown.size() < all.size()) {
       environment
@@ -395,10 +392,9 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   /** Only the history has the hosts that add_host created, or that have left the inventory. */
   private static List<String> missingHosts(Map<HostName, HostSummary> ofRun, Inventory inventory) {
     return ofRun.entrySet().stream()
-        .filter(
-            host ->
-                host.getValue().changed() + host.getValue().failed() > 0
-                    && !inventory.vars().containsKey(host.getKey()))
+        .filter(host ->
+            host.getValue().changed() + host.getValue().failed() > 0
+                && !inventory.vars().containsKey(host.getKey()))
         .map(host -> host.getKey().value())
         .filter(name -> !name.equals("localhost"))
         .toList();

@@ -102,18 +102,17 @@ public final class VarsCommand implements Subcommand<VarsCommand.Options> {
     // Other variables can contain a secret, so all are known before the first line.
     Redaction redaction = environment.redaction();
     variables.forEach(each -> masked(each.name(), each.value(), redaction));
-    all.forEach(
-        (title, found) -> {
-          List<String> lines =
-              found.stream()
-                  .filter(each -> options.name().orElse(each.name()).equals(each.name()))
-                  .flatMap(each -> lines(each, redaction).stream())
-                  .toList();
-          if (!lines.isEmpty() && !project.playbooks().isEmpty()) {
-            environment.out().println(redaction.apply(title));
-          }
-          lines.forEach(line -> environment.out().println(redaction.apply(line)));
-        });
+    all.forEach((title, found) -> {
+      List<String> lines =
+          found.stream()
+              .filter(each -> options.name().orElse(each.name()).equals(each.name()))
+              .flatMap(each -> lines(each, redaction).stream())
+              .toList();
+      if (!lines.isEmpty() && !project.playbooks().isEmpty()) {
+        environment.out().println(redaction.apply(title));
+      }
+      lines.forEach(line -> environment.out().println(redaction.apply(line)));
+    });
     return ExitStatus.DONE.number();
   }
 
@@ -149,10 +148,8 @@ public final class VarsCommand implements Subcommand<VarsCommand.Options> {
         Map<String, Value> all = new LinkedHashMap<>();
         entries
             .map()
-            .forEach(
-                (key, inner) ->
-                    all.put(
-                        key, masked(Redaction.isSecretName(name) ? name : key, inner, redaction)));
+            .forEach((key, inner) ->
+                all.put(key, masked(Redaction.isSecretName(name) ? name : key, inner, redaction)));
         yield Value.map(all);
       }
       case Value.Text _, Value.Num _

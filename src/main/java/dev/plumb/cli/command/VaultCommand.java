@@ -117,10 +117,9 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
   private static VaultPassword newPassword(ParseResult given, ProcessEnvironment environment) {
     return Flags.text(given, "--new-vault-id")
         .map(source -> VaultPasswords.read(source, environment))
-        .or(
-            () ->
-                Flags.text(given, "--new-vault-password-file")
-                    .map(file -> VaultPasswords.fromFile(VaultPassword.DEFAULT, file, environment)))
+        .or(() ->
+            Flags.text(given, "--new-vault-password-file")
+                .map(file -> VaultPasswords.fromFile(VaultPassword.DEFAULT, file, environment)))
         .orElseGet(() -> typedTwice(environment));
   }
 
@@ -295,9 +294,8 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
     return passwords.stream()
         .filter(password -> password.id().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "No vault password", "No given password has the ID \"" + id + "\"."));
+        .orElseThrow(() ->
+            new BadInputException(
+                "No vault password", "No given password has the ID \"" + id + "\"."));
   }
 }

@@ -59,10 +59,9 @@ public final class WarmCommand implements Subcommand<List<String>> {
 
   private static WarmSetting setting(String text) {
     return WarmSetting.parse(text)
-        .orElseThrow(
-            () ->
-                Flags.invalid(
-                    OPTION, "must be auto or a time such as 10m or 1h, but is \"" + text + "\""));
+        .orElseThrow(() ->
+            Flags.invalid(
+                OPTION, "must be auto or a time such as 10m or 1h, but is \"" + text + "\""));
   }
 
   @Override

@@ -83,10 +83,9 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
     Optional<ChangeCommand> onChange =
         options
             .onChange()
-            .map(
-                line ->
-                    new ChangeCommand(
-                        line, process.workingDirectory(), process.variables(), COMMAND_TIMEOUT));
+            .map(line ->
+                new ChangeCommand(
+                    line, process.workingDirectory(), process.variables(), COMMAND_TIMEOUT));
     return new Watcher(
         this,
         new Watcher.Settings(options.interval(), options.repair(), options.prune(), onChange),

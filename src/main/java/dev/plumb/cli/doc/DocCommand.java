@@ -100,10 +100,9 @@ public final class DocCommand implements Subcommand<Optional<String>> {
             .filter(
                 page -> page.name().equals(bare) || (!bare.isEmpty() && page.jinja().equals(bare)))
             .toList();
-    builtIns.forEach(
-        page ->
-            describe(
-                page.signature() + "  (built-in)", page.doc(), page.example(), page.result(), out));
+    builtIns.forEach(page ->
+        describe(
+            page.signature() + "  (built-in)", page.doc(), page.example(), page.result(), out));
     if ((words.isEmpty() && functions.isEmpty() && builtIns.isEmpty())
         || modules.stream().flatMap(DocCommand::names).anyMatch(name::equals)) {
       describe(find(name, modules), out);
@@ -185,12 +184,11 @@ public final class DocCommand implements Subcommand<Optional<String>> {
     }
     manual
         .returns()
-        .forEach(
-            (keys, doc) -> {
-              out.println();
-              wrap(keys, "  ", out);
-              wrap(doc, "      ", out);
-            });
+        .forEach((keys, doc) -> {
+          out.println();
+          wrap(keys, "  ", out);
+          wrap(doc, "      ", out);
+        });
     section("Differences from Ansible", manual.allDifferences(), out);
   }
 
@@ -224,22 +222,21 @@ public final class DocCommand implements Subcommand<Optional<String>> {
     return modules.stream()
         .filter(module -> names(module).anyMatch(name::equals))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    Unsupported.UNKNOWN_MODULE,
-                    "There is no module, keyword or function \"%s\". plumb doc lists all of them.%s"
-                        .formatted(
+        .orElseThrow(() ->
+            new BadInputException(
+                Unsupported.UNKNOWN_MODULE,
+                "There is no module, keyword or function \"%s\". plumb doc lists all of them.%s"
+                    .formatted(
+                        name,
+                        DidYouMean.suggestion(
                             name,
-                            DidYouMean.suggestion(
-                                name,
-                                Stream.of(
-                                        modules.stream().flatMap(DocCommand::names),
-                                        keywords().stream(),
-                                        BuiltInPage.all().stream().map(BuiltInPage::name),
-                                        Functions.names().stream())
-                                    .flatMap(names -> names)
-                                    .toList()))));
+                            Stream.of(
+                                    modules.stream().flatMap(DocCommand::names),
+                                    keywords().stream(),
+                                    BuiltInPage.all().stream().map(BuiltInPage::name),
+                                    Functions.names().stream())
+                                .flatMap(names -> names)
+                                .toList()))));
   }
 
   private static Stream<String> names(PlumbModule<?, ?> module) {

@@ -51,9 +51,8 @@ final class InventorySchema {
   /** Returns the settings as properties. A value can always be a template, or nothing. */
   private static Value properties(Map<String, Setting> settings) {
     Map<String, Value> all = new LinkedHashMap<>();
-    settings.forEach(
-        (name, setting) ->
-            all.put(name, of(setting).overriddenBy(object("description", setting.description()))));
+    settings.forEach((name, setting) ->
+        all.put(name, of(setting).overriddenBy(object("description", setting.description()))));
     return Value.map(all);
   }
 

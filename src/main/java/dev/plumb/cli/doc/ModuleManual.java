@@ -53,9 +53,8 @@ record ModuleManual(
     return Stream.concat(
             differences.stream(),
             unsupported.entrySet().stream()
-                .map(
-                    entry ->
-                        "Not supported: %s. %s".formatted(code(entry.getKey()), entry.getValue())))
+                .map(entry ->
+                    "Not supported: %s. %s".formatted(code(entry.getKey()), entry.getValue())))
         .toList();
   }
 

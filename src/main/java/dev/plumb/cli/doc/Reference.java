@@ -188,12 +188,11 @@ public final class Reference {
     return new Item(
         name,
         ProjectSettings.option(name)
-            .flatMap(
-                option ->
-                    specs()
-                        .flatMap(spec -> Stream.ofNullable(spec.findOption(option)))
-                        .findFirst()
-                        .map(found -> "Default of " + option + ". " + item(found).text()))
+            .flatMap(option ->
+                specs()
+                    .flatMap(spec -> Stream.ofNullable(spec.findOption(option)))
+                    .findFirst()
+                    .map(found -> "Default of " + option + ". " + item(found).text()))
             .orElseGet(() -> Objects.requireNonNull(OTHER_SETTINGS.get(name), name)));
   }
 

@@ -127,13 +127,12 @@ public final class SchemaCommand implements Subcommand<Boolean> {
     for (PlumbModule<?, ?> module : modules) {
       module.info().names().stream()
           .flatMap(name -> Stream.of(name, "ansible.builtin." + name))
-          .forEach(
-              name -> {
-                Map<String, Value> keys = keywords(PlaybookKeywords.TASK);
-                keys.putAll(keywords(PlaybookKeywords.HANDLER));
-                keys.put(name, ref("module-" + module.name()));
-                forms.add(mapping(keys, name));
-              });
+          .forEach(name -> {
+            Map<String, Value> keys = keywords(PlaybookKeywords.TASK);
+            keys.putAll(keywords(PlaybookKeywords.HANDLER));
+            keys.put(name, ref("module-" + module.name()));
+            forms.add(mapping(keys, name));
+          });
       all.put("module-" + module.name(), module(module));
     }
     all.put("task", anyOf(forms.toArray(Value[]::new)));

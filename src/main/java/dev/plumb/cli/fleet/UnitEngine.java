@@ -77,9 +77,8 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
     LiveInventory inventory =
         Inventories.load(
             unit.inventory().stream()
-                .map(
-                    source ->
-                        source.contains(",") ? source : attempt.folder().resolve(source).toString())
+                .map(source ->
+                    source.contains(",") ? source : attempt.folder().resolve(source).toString())
                 .toList(),
             Inventories.DEFAULT,
             files,

@@ -51,13 +51,12 @@ final class ConnectionDefaults {
             .type(String.class)
             .paramLabel("ARGS")
             .description(description)
-            .preprocessor(
-                (rest, _, _, _) -> {
-                  if (!rest.isEmpty() && rest.peek().matches("(?s)-[^-].*")) {
-                    rest.push(" " + rest.pop());
-                  }
-                  return false;
-                })
+            .preprocessor((rest, _, _, _) -> {
+              if (!rest.isEmpty() && rest.peek().matches("(?s)-[^-].*")) {
+                rest.push(" " + rest.pop());
+              }
+              return false;
+            })
             .build());
   }
 
@@ -66,10 +65,9 @@ final class ConnectionDefaults {
     Map<String, Value> defaults = new HashMap<>(rules.defaults());
     for (String option : List.of("--become-method", "--ssh-common-args", "--ssh-extra-args")) {
       Flags.text(given, option)
-          .ifPresent(
-              text ->
-                  defaults.put(
-                      "ansible" + option.substring(1).replace('-', '_'), Value.text(text.strip())));
+          .ifPresent(text ->
+              defaults.put(
+                  "ansible" + option.substring(1).replace('-', '_'), Value.text(text.strip())));
     }
     Flags.text(given, "--connection")
         .filter(kind -> !kind.matches("ssh|smart|paramiko|local"))
@@ -87,24 +85,20 @@ final class ConnectionDefaults {
   static Optional<Secret> password(
       ParseResult given, String option, ProcessEnvironment environment) {
     return Flags.text(given, option)
-        .map(
-            name -> {
-              String text =
-                  name.equals("-")
-                      ? environment
-                          .standardInput(MAX_PASSWORD)
-                          .utf8()
-                          .replaceFirst("[\r\n]+\\z", "")
-                      : PasswordFile.read(
-                          new Value.Text(
-                              environment.workingDirectory().resolve(name).toString(),
-                              false,
-                              Place.NONE));
-              if (text.isEmpty()) {
-                throw Flags.invalid(
-                    option, "must name a file with a password, but \"" + name + "\" has none");
-              }
-              return Secret.of(text);
-            });
+        .map(name -> {
+          String text =
+              name.equals("-")
+                  ? environment.standardInput(MAX_PASSWORD).utf8().replaceFirst("[\r\n]+\\z", "")
+                  : PasswordFile.read(
+                      new Value.Text(
+                          environment.workingDirectory().resolve(name).toString(),
+                          false,
+                          Place.NONE));
+          if (text.isEmpty()) {
+            throw Flags.invalid(
+                option, "must name a file with a password, but \"" + name + "\" has none");
+          }
+          return Secret.of(text);
+        });
   }
 }

@@ -171,17 +171,14 @@ public record HostOptions(
                 Flags.text(given, "--user"),
                 Flags.all(given, "--private-key"),
                 password(given, "--ask-pass", LOGIN_PROMPT, environment)
-                    .or(
-                        () ->
-                            ConnectionDefaults.password(
-                                given, "--connection-password-file", environment)),
+                    .or(() ->
+                        ConnectionDefaults.password(
+                            given, "--connection-password-file", environment)),
                 Flags.has(given, "--become"),
                 Flags.text(given, "--become-user"),
                 password(given, "--ask-become-pass", BECOME_PROMPT, environment)
-                    .or(
-                        () ->
-                            ConnectionDefaults.password(
-                                given, "--become-password-file", environment)),
+                    .or(() ->
+                        ConnectionDefaults.password(given, "--become-password-file", environment)),
                 Flags.text(given, "--host-keys").map(HostOptions::hostKeys),
                 Optional.of(new LockOptions(lockTimeout(given), ProcessEnvironment::description))),
             ConnectionDefaults.addTo(project.variableRules(given, connects(given)), given),

@@ -145,11 +145,10 @@ public record ProjectOptions(
     Map<String, Value> variables = ansible.get().variables(connects);
     List<String> sources =
         Flags.all(given, "--inventory").stream()
-            .map(
-                source ->
-                    source.contains(",")
-                        ? source
-                        : Path.of(source).toAbsolutePath().normalize().toString())
+            .map(source ->
+                source.contains(",")
+                    ? source
+                    : Path.of(source).toAbsolutePath().normalize().toString())
             .toList();
     variables.put("ansible_inventory_sources", Value.texts(sources));
     if (sources.size() == 1 && Files.isRegularFile(Path.of(sources.getFirst()))) {

@@ -135,10 +135,9 @@ public final class ProjectSettings {
         directoryAround(directory)
             .map(top -> top.resolve(fileName(top)))
             .filter(file -> PrivateFiles.doubt(file, environment).isEmpty())
-            .flatMap(
-                file ->
-                    YamlMapping.read(file, file.toString(), Decryption.NONE, Language.FREEMARKER)
-                        .get(PROJECT));
+            .flatMap(file ->
+                YamlMapping.read(file, file.toString(), Decryption.NONE, Language.FREEMARKER)
+                    .get(PROJECT));
     if (name.isPresent() && !(name.get() instanceof Value.Text text && !text.text().isBlank())) {
       throw new BadInputException(
           "Invalid setting",
@@ -197,14 +196,13 @@ public final class ProjectSettings {
   static List<List<String>> asOptions(ProcessEnvironment environment) {
     Value.Entries settings = read(environment, new ArrayList<>()).orElse(Value.Entries.EMPTY);
     List<List<String>> options = new ArrayList<>();
-    OPTIONS.forEach(
-        (key, option) -> {
-          for (Value value : settings.get(key).map(ProjectSettings::texts).orElse(List.of())) {
-            List<String> words = new ArrayList<>();
-            add(option, value, words, new Diagnostics());
-            options.add(words);
-          }
-        });
+    OPTIONS.forEach((key, option) -> {
+      for (Value value : settings.get(key).map(ProjectSettings::texts).orElse(List.of())) {
+        List<String> words = new ArrayList<>();
+        add(option, value, words, new Diagnostics());
+        options.add(words);
+      }
+    });
     return options;
   }
 
@@ -261,18 +259,16 @@ public final class ProjectSettings {
     Value.Entries all = YamlMapping.read(file, name, Decryption.NONE, Language.FREEMARKER);
     Map<String, Value> safe = new LinkedHashMap<>(all.map());
     safe.entrySet()
-        .removeIf(
-            setting ->
-                PROGRAMS.contains(setting.getKey())
-                    && !texts(setting.getValue()).stream()
-                        .allMatch(
-                            path ->
-                                isSafe(
-                                    environment.workingDirectory().resolve(path.toString()),
-                                    setting.getKey(),
-                                    path.place(),
-                                    environment,
-                                    warnings)));
+        .removeIf(setting ->
+            PROGRAMS.contains(setting.getKey())
+                && !texts(setting.getValue()).stream()
+                    .allMatch(path ->
+                        isSafe(
+                            environment.workingDirectory().resolve(path.toString()),
+                            setting.getKey(),
+                            path.place(),
+                            environment,
+                            warnings)));
     return Optional.of(new Value.Entries(safe, all.keyPlaces(), all.open(), all.place()));
   }
 
@@ -288,14 +284,13 @@ public final class ProjectSettings {
       List<Diagnostic> warnings) {
     Optional<String> doubt =
         Files.exists(file) ? PrivateFiles.doubt(file, environment) : Optional.empty();
-    doubt.ifPresent(
-        why ->
-            warnings.add(
-                Diagnostic.warning(
-                    ProblemKind.UNSAFE_SETTINGS.summary(),
-                    place,
-                    "\"%s\" is ignored, because it could make plumb run programs of other users. %s"
-                        .formatted(setting, why))));
+    doubt.ifPresent(why ->
+        warnings.add(
+            Diagnostic.warning(
+                ProblemKind.UNSAFE_SETTINGS.summary(),
+                place,
+                "\"%s\" is ignored, because it could make plumb run programs of other users. %s"
+                    .formatted(setting, why))));
     return doubt.isEmpty();
   }
 
@@ -317,9 +312,8 @@ public final class ProjectSettings {
   private static List<String> asArguments(
       ParseResult given, Predicate<String> hasDefault, ProcessEnvironment environment) {
     Predicate<String> isMissing =
-        hasDefault.and(
-            option ->
-                given.commandSpec().findOption(option) != null && !given.hasMatchedOption(option));
+        hasDefault.and(option ->
+            given.commandSpec().findOption(option) != null && !given.hasMatchedOption(option));
     List<Diagnostic> warnings = new ArrayList<>();
     Value.Entries settings = read(environment, warnings).orElse(Value.map(Map.of()));
     environment.printProblems(warnings);
@@ -337,29 +331,27 @@ public final class ProjectSettings {
     List<String> names = names();
     settings
         .map()
-        .forEach(
-            (key, value) -> {
-              String option =
-                  key.equals("ansible") && !(value instanceof Value.Bool)
-                      ? ProjectOptions.CONTENT
-                      : OPTIONS.get(key);
-              if (option == null && !names.contains(key)) {
-                problems.add(
-                    Diagnostic.error(
-                        "Unknown setting",
-                        settings.keyPlace(key),
-                        "\"%s\" is not a setting. The settings of \"%s\" are %s. If it is a setting of a newer version, upgrade plumb.%s"
-                            .formatted(
-                                key,
-                                FILE,
-                                String.join(", ", names),
-                                DidYouMean.suggestion(key, names))));
-              } else if (option != null && isMissing.test(option)) {
-                SettingErrors.checkType(
-                    key, value, given.commandSpec().findOption(option), problems);
-                add(option, value, words, problems);
-              }
-            });
+        .forEach((key, value) -> {
+          String option =
+              key.equals("ansible") && !(value instanceof Value.Bool)
+                  ? ProjectOptions.CONTENT
+                  : OPTIONS.get(key);
+          if (option == null && !names.contains(key)) {
+            problems.add(
+                Diagnostic.error(
+                    "Unknown setting",
+                    settings.keyPlace(key),
+                    "\"%s\" is not a setting. The settings of \"%s\" are %s. If it is a setting of a newer version, upgrade plumb.%s"
+                        .formatted(
+                            key,
+                            FILE,
+                            String.join(", ", names),
+                            DidYouMean.suggestion(key, names))));
+          } else if (option != null && isMissing.test(option)) {
+            SettingErrors.checkType(key, value, given.commandSpec().findOption(option), problems);
+            add(option, value, words, problems);
+          }
+        });
     problems.throwIfErrors();
     if (Flags.has(given, ProjectOptions.ANSIBLE) || words.contains(ProjectOptions.ANSIBLE)) {
       addSettingsOfAnsible(given, environment, words);
@@ -385,22 +377,20 @@ public final class ProjectSettings {
         .ifPresent(line -> environment.printError(_ -> Redaction.withoutControls(line) + "\n"));
     config
         .options()
-        .forEach(
-            (option, values) -> {
-              if (given.commandSpec().findOption(option) != null
-                  && (ADDED_TO_SETTINGS.contains(option) || !given.hasMatchedOption(option))
-                  && !words.contains(option)) {
-                if (values.isEmpty()) {
-                  words.add(option);
-                }
-                values.stream()
-                    .filter(
-                        value ->
-                            !ADDED_TO_SETTINGS.contains(option)
-                                || !Flags.all(given, option).contains(value))
-                    .forEach(value -> words.addAll(List.of(option, value)));
-              }
-            });
+        .forEach((option, values) -> {
+          if (given.commandSpec().findOption(option) != null
+              && (ADDED_TO_SETTINGS.contains(option) || !given.hasMatchedOption(option))
+              && !words.contains(option)) {
+            if (values.isEmpty()) {
+              words.add(option);
+            }
+            values.stream()
+                .filter(value ->
+                    !ADDED_TO_SETTINGS.contains(option)
+                        || !Flags.all(given, option).contains(value))
+                .forEach(value -> words.addAll(List.of(option, value)));
+          }
+        });
   }
 
   private static void add(String option, Value value, List<String> words, Diagnostics problems) {
@@ -428,12 +418,11 @@ public final class ProjectSettings {
     return read(environment, new ArrayList<>())
         .flatMap(settings -> settings.get("inventory"))
         .map(value -> texts(value).stream().map(Value::toString).toList())
-        .orElseGet(
-            () ->
-                isAnsible
-                    ? ProjectOptions.config(environment)
-                        .options()
-                        .getOrDefault("--inventory", List.of())
-                    : List.of());
+        .orElseGet(() ->
+            isAnsible
+                ? ProjectOptions.config(environment)
+                    .options()
+                    .getOrDefault("--inventory", List.of())
+                : List.of());
   }
 }

@@ -54,11 +54,10 @@ public record ReportFile(Format format, Path path) {
         Stream.of(Format.values())
             .filter(each -> each.toString().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    Flags.invalid(
-                        "--report",
-                        "must name a format (%s), but names \"%s\"".formatted(FORMATS, name)));
+            .orElseThrow(() ->
+                Flags.invalid(
+                    "--report",
+                    "must name a format (%s), but names \"%s\"".formatted(FORMATS, name)));
     if (text.endsWith("=-")) {
       return new ReportFile(format, STANDARD_OUTPUT);
     }

@@ -77,11 +77,9 @@ public record ReportOptions(
   public static ReportOptions read(ParseResult given, ProcessEnvironment environment) {
     Flags.text(given, "--color")
         .filter(name -> ColorMode.parse(name).isEmpty())
-        .ifPresent(
-            name -> {
-              throw Flags.invalid(
-                  "--color", "must be auto, always or never, but is \"" + name + "\"");
-            });
+        .ifPresent(name -> {
+          throw Flags.invalid("--color", "must be auto, always or never, but is \"" + name + "\"");
+        });
     return new ReportOptions(
         Stream.concat(
                 Flags.all(given, "--report").stream(),

@@ -32,12 +32,11 @@ public final class RetryFile {
     TreeSet<String> unfinished = new TreeSet<>();
     ended
         .hosts()
-        .forEach(
-            (host, counts) -> {
-              if (counts.isUnfinished()) {
-                unfinished.add(host.value());
-              }
-            });
+        .forEach((host, counts) -> {
+          if (counts.isUnfinished()) {
+            unfinished.add(host.value());
+          }
+        });
     ended.stopped().stream().map(HostName::value).forEach(unfinished::add);
     ended.notAttempted().stream().map(HostName::value).forEach(unfinished::add);
     Path file = environment.workingDirectory().resolve(FILE);

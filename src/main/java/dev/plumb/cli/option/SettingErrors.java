@@ -20,14 +20,13 @@ public final class SettingErrors {
   static void checkType(String key, Value setting, OptionSpec option, Diagnostics problems) {
     for (Value value : ProjectSettings.texts(setting)) {
       expectation(value, option)
-          .ifPresent(
-              expected ->
-                  problems.add(
-                      Diagnostic.error(
-                          "Invalid setting",
-                          value.place(),
-                          "\"%s\" must be %s, but is \"%s\". It is the default of %s."
-                              .formatted(key, expected, value, Flags.name(option)))));
+          .ifPresent(expected ->
+              problems.add(
+                  Diagnostic.error(
+                      "Invalid setting",
+                      value.place(),
+                      "\"%s\" must be %s, but is \"%s\". It is the default of %s."
+                          .formatted(key, expected, value, Flags.name(option)))));
     }
   }
 
@@ -68,9 +67,8 @@ public final class SettingErrors {
     }
     List<String> used = given.matchedOption(option).originalStringValues();
     return ProjectSettings.defaultOf(option, environment)
-        .filter(
-            value ->
-                ProjectSettings.texts(value).stream().map(Value::toString).toList().equals(used))
+        .filter(value ->
+            ProjectSettings.texts(value).stream().map(Value::toString).toList().equals(used))
         .map(value -> at(value.place(), error))
         .orElse(error);
   }

@@ -90,10 +90,8 @@ public final class AbortedRun {
                   InstantSource.system().instant()));
           List<Diagnostic> errors =
               problems.stream().filter(each -> each.severity() == Severity.ERROR).toList();
-          errors.forEach(
-              problem ->
-                  report.accept(
-                      new Event.TaskEnded(result(problem, environment.redaction()), false)));
+          errors.forEach(problem ->
+              report.accept(new Event.TaskEnded(result(problem, environment.redaction()), false)));
           SortedMap<HostName, HostSummary> hosts = new TreeMap<>();
           if (!isPage) {
             hosts.put(CONTROL_MACHINE, new HostSummary(0, 0, 0, 0, errors.size(), 0, false, 0));

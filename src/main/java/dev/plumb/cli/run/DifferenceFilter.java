@@ -52,16 +52,15 @@ final class DifferenceFilter implements EventSink {
         switch (event) {
           case Event.TaskEnded ended ->
               reason(ended.result())
-                  .<Event>map(
-                      why -> {
-                        next.hide(ended.result());
-                        if (!ended.isItem()) {
-                          leftOut
-                              .computeIfAbsent(ended.result().host(), _ -> new HashMap<>())
-                              .merge(ended.result().status(), 1, Integer::sum);
-                        }
-                        return new Event.TaskEnded(skipped(ended.result(), why), ended.isItem());
-                      })
+                  .<Event>map(why -> {
+                    next.hide(ended.result());
+                    if (!ended.isItem()) {
+                      leftOut
+                          .computeIfAbsent(ended.result().host(), _ -> new HashMap<>())
+                          .merge(ended.result().status(), 1, Integer::sum);
+                    }
+                    return new Event.TaskEnded(skipped(ended.result(), why), ended.isItem());
+                  })
                   .orElse(event);
           case Event.Warned(Diagnostic warning) ->
               new Event.Warned(
@@ -136,24 +135,23 @@ final class DifferenceFilter implements EventSink {
 
   Event.RunEnded withoutLeftOut(Event.RunEnded ended) {
     SortedMap<HostName, HostSummary> hosts = new TreeMap<>(ended.hosts());
-    leftOut.forEach(
-        (host, numbers) ->
-            hosts.computeIfPresent(
-                host,
-                (_, counts) -> {
-                  int changed = numbers.getOrDefault(Status.CHANGED, 0);
-                  int unknown = numbers.getOrDefault(Status.UNKNOWN, 0);
-                  return new HostSummary(
-                      counts.ok(),
-                      counts.changed() - changed,
-                      counts.unknown() - unknown,
-                      counts.skipped() + changed + unknown,
-                      counts.failed(),
-                      counts.refused(),
-                      counts.unreachable(),
-                      counts.locked(),
-                      counts.roundTrips());
-                }));
+    leftOut.forEach((host, numbers) ->
+        hosts.computeIfPresent(
+            host,
+            (_, counts) -> {
+              int changed = numbers.getOrDefault(Status.CHANGED, 0);
+              int unknown = numbers.getOrDefault(Status.UNKNOWN, 0);
+              return new HostSummary(
+                  counts.ok(),
+                  counts.changed() - changed,
+                  counts.unknown() - unknown,
+                  counts.skipped() + changed + unknown,
+                  counts.failed(),
+                  counts.refused(),
+                  counts.unreachable(),
+                  counts.locked(),
+                  counts.roundTrips());
+            }));
     return ended.withHosts(hosts);
   }
 }

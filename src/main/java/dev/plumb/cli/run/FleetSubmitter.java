@@ -107,13 +107,11 @@ record FleetSubmitter(
             .orElseThrow()
             .submitter()
             .map(earlier -> new SubmitterFacts(earlier).access(folder, machine))
-            .orElseGet(
-                () ->
-                    new ProjectAccess(
-                        machine,
-                        new ProjectCopy(
-                            folder, folder, bundle.omitted(), bundle.attributes(), needs),
-                        machine.hostName()));
+            .orElseGet(() ->
+                new ProjectAccess(
+                    machine,
+                    new ProjectCopy(folder, folder, bundle.omitted(), bundle.attributes(), needs),
+                    machine.hostName()));
     UnitWords words = new UnitWords(hosts, access.paths());
     List<String> command = words.words(options);
     if (lostRun().isEmpty()) {
@@ -141,15 +139,13 @@ record FleetSubmitter(
     // The words of a run lack the options of its output.
     Stream.concat(hosts.words().stream(), isLive ? Stream.of("--live") : Stream.empty())
         .filter(word -> !word.equals("--safe") || hosts.run().records().safe())
-        .filter(
-            word ->
-                FleetUse.isOption(word)
-                    && FleetUse.of(word).orElse(FleetUse.RELAYED) == FleetUse.RELAYED)
+        .filter(word ->
+            FleetUse.isOption(word)
+                && FleetUse.of(word).orElse(FleetUse.RELAYED) == FleetUse.RELAYED)
         .findFirst()
-        .ifPresent(
-            option -> {
-              throw unsupported("The run needs the control machine for " + option + ".");
-            });
+        .ifPresent(option -> {
+          throw unsupported("The run needs the control machine for " + option + ".");
+        });
   }
 
   private void requireOnlyProject(
@@ -230,12 +226,11 @@ record FleetSubmitter(
             Stream.of(source), entries == null ? Stream.of() : Stream.of(entries).map(File::toPath))
         .filter(InventoryScript::isScript)
         .findFirst()
-        .ifPresent(
-            program -> {
-              throw unsupported(
-                  "The inventory %s is a program, which each worker would run for itself."
-                      .formatted(program));
-            });
+        .ifPresent(program -> {
+          throw unsupported(
+              "The inventory %s is a program, which each worker would run for itself."
+                  .formatted(program));
+        });
   }
 
   private static BadInputException unsupported(String detail) {

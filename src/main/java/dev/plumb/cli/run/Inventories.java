@@ -81,9 +81,8 @@ public final class Inventories {
     Inventory all = inventory.current();
     if (!all.hosts().stream()
         .map(host -> all.vars().getOrDefault(host, Map.of()))
-        .allMatch(
-            vars ->
-                vars.getOrDefault("ansible_connection", otherwise).toString().equals("local"))) {
+        .allMatch(vars ->
+            vars.getOrDefault("ansible_connection", otherwise).toString().equals("local"))) {
       AnsibleSettings.refuseJumpHosts(options.project(), environment);
     }
   }
@@ -106,10 +105,9 @@ public final class Inventories {
   private static boolean addsHostsFromLocalhost(Play play) {
     return Inventory.isLoopback(play.hosts().toString())
         && play.tasks().stream()
-            .anyMatch(
-                task ->
-                    AnsibleRule.INVENTORY_OPTIONAL.appliesTo(task.language())
-                        && task.has(ModuleTrait.CHANGES_INVENTORY));
+            .anyMatch(task ->
+                AnsibleRule.INVENTORY_OPTIONAL.appliesTo(task.language())
+                    && task.has(ModuleTrait.CHANGES_INVENTORY));
   }
 
   private static void requireSources(LiveInventory inventory, Stream<String> patterns) {
@@ -162,10 +160,8 @@ public final class Inventories {
       return environment
           .findFile(file)
           .map(found -> List.of(found.toString()))
-          .orElseThrow(
-              () ->
-                  new BadInputException(
-                      "No inventory", "The inventory " + file + " does not exist."));
+          .orElseThrow(() ->
+              new BadInputException("No inventory", "The inventory " + file + " does not exist."));
     }
     String variable = environment.variables().getOrDefault("ANSIBLE_INVENTORY", "");
     if (!variable.isEmpty()) {

@@ -65,17 +65,16 @@ final class LateCalls {
     if (variables.containsKey(Places.VARIABLE)) {
       project.require("the other playbooks of the project, for " + Places.VARIABLE);
     }
-    variables.forEach(
-        (name, value) -> {
-          if (value.place().language() != Language.JINJA2
-              || named.contains(name)
-              || BUILT_IN.matcher(name).lookingAt()) {
-            search(value);
-          } else {
-            search(value.place());
-            notNamed.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
-          }
-        });
+    variables.forEach((name, value) -> {
+      if (value.place().language() != Language.JINJA2
+          || named.contains(name)
+          || BUILT_IN.matcher(name).lookingAt()) {
+        search(value);
+      } else {
+        search(value.place());
+        notNamed.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
+      }
+    });
   }
 
   private void searchVariablesIn(String text) {
@@ -135,20 +134,19 @@ final class LateCalls {
             .toList();
     bundle
         .texts()
-        .forEach(
-            (name, text) -> {
-              Path file = project.folder().resolve(name);
-              boolean isTemplate = name.matches(TEMPLATE);
-              boolean isReachable =
-                  includes
-                      ? isTemplate || name.matches(OF_TASKS)
-                      : isTemplate
-                          && (!name.matches("(?s)(.*/)?roles/.*")
-                              || roles.stream().anyMatch(file::startsWith));
-              if (isReachable) {
-                searchFile(new SourceText(name, text).in(layout.language(file)), isTemplate);
-              }
-            });
+        .forEach((name, text) -> {
+          Path file = project.folder().resolve(name);
+          boolean isTemplate = name.matches(TEMPLATE);
+          boolean isReachable =
+              includes
+                  ? isTemplate || name.matches(OF_TASKS)
+                  : isTemplate
+                      && (!name.matches("(?s)(.*/)?roles/.*")
+                          || roles.stream().anyMatch(file::startsWith));
+          if (isReachable) {
+            searchFile(new SourceText(name, text).in(layout.language(file)), isTemplate);
+          }
+        });
   }
 
   private void searchFile(SourceText source, boolean isTemplate) {
@@ -160,14 +158,13 @@ final class LateCalls {
       return;
     }
     YamlReader.read(source, new Diagnostics())
-        .ifPresent(
-            content -> {
-              if (content instanceof Value.Entries variables) {
-                define(variables.map());
-              } else {
-                search(content);
-              }
-            });
+        .ifPresent(content -> {
+          if (content instanceof Value.Entries variables) {
+            define(variables.map());
+          } else {
+            search(content);
+          }
+        });
   }
 
   private void refuse(String call, Object place) {

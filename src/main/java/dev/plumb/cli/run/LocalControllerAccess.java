@@ -154,11 +154,10 @@ public final class LocalControllerAccess implements ControllerAccess {
   public Optional<String> find(String path, List<String> folders) {
     return folders.stream()
         .map(folder -> Path.of(folder).resolve(path).toAbsolutePath().normalize())
-        .filter(
-            file -> {
-              check.accept(file);
-              return Files.isRegularFile(file);
-            })
+        .filter(file -> {
+          check.accept(file);
+          return Files.isRegularFile(file);
+        })
         .map(Path::toString)
         .findFirst();
   }

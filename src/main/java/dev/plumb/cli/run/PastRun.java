@@ -90,20 +90,19 @@ public final class PastRun {
                 Collectors.groupingBy(
                     TaskResult::host, Collectors.mapping(TaskResult::status, Collectors.toList())));
     SortedMap<HostName, HostSummary> hosts = new TreeMap<>();
-    statuses.forEach(
-        (host, all) ->
-            hosts.put(
-                host,
-                new HostSummary(
-                    0,
-                    Collections.frequency(all, Status.CHANGED),
-                    Collections.frequency(all, Status.UNKNOWN),
-                    0,
-                    Collections.frequency(all, Status.FAILED),
-                    Collections.frequency(all, Status.REFUSED),
-                    all.contains(Status.UNREACHABLE),
-                    all.contains(Status.LOCKED),
-                    0)));
+    statuses.forEach((host, all) ->
+        hosts.put(
+            host,
+            new HostSummary(
+                0,
+                Collections.frequency(all, Status.CHANGED),
+                Collections.frequency(all, Status.UNKNOWN),
+                0,
+                Collections.frequency(all, Status.FAILED),
+                Collections.frequency(all, Status.REFUSED),
+                all.contains(Status.UNREACHABLE),
+                all.contains(Status.LOCKED),
+                0)));
     return new Event.RunEnded(hosts, Duration.ZERO, true);
   }
 

@@ -116,9 +116,8 @@ public final class PlaybookListing {
   private static void section(String heading, Stream<Diagnostic> problems, PrintStream out) {
     List<String> lines =
         problems
-            .map(
-                each ->
-                    "  %s: %s".formatted(each.place(), each.detail().split("(?<=\\.) |\n", 2)[0]))
+            .map(each ->
+                "  %s: %s".formatted(each.place(), each.detail().split("(?<=\\.) |\n", 2)[0]))
             .distinct()
             .toList();
     if (!lines.isEmpty()) {
@@ -154,16 +153,15 @@ public final class PlaybookListing {
     }
     unknown.removeAll(known);
     return unknown.stream()
-        .map(
-            tag ->
-                Diagnostic.warning(
-                    "Unknown tag",
-                    Place.NONE,
-                    "The tag \"%s\" %s no task. --list-tags prints the tags of the playbooks.%s"
-                        .formatted(
-                            tag,
-                            options.tags().wanted().contains(tag) ? "selects" : "skips",
-                            DidYouMean.suggestion(tag, List.copyOf(known)))))
+        .map(tag ->
+            Diagnostic.warning(
+                "Unknown tag",
+                Place.NONE,
+                "The tag \"%s\" %s no task. --list-tags prints the tags of the playbooks.%s"
+                    .formatted(
+                        tag,
+                        options.tags().wanted().contains(tag) ? "selects" : "skips",
+                        DidYouMean.suggestion(tag, List.copyOf(known)))))
         .toList();
   }
 }

@@ -212,12 +212,11 @@ public record PlaybookRunner(
             environment)) {
       recorders.forEach(reports::add);
       reports.add(progress);
-      reports.describe(
-          () ->
-              new RunSubject(
-                  playbooks.stream().map(Playbook::file).collect(Collectors.joining(", ")),
-                  hosts.inventory().isEmpty() ? "(default)" : String.join(", ", hosts.inventory()),
-                  Wiring.checkout(playbooks, hosts, environment).commitForPeople()));
+      reports.describe(() ->
+          new RunSubject(
+              playbooks.stream().map(Playbook::file).collect(Collectors.joining(", ")),
+              hosts.inventory().isEmpty() ? "(default)" : String.join(", ", hosts.inventory()),
+              Wiring.checkout(playbooks, hosts, environment).commitForPeople()));
       Predicate<String> accepts =
           confirmTasks
               ? new TaskConfirmation(environment.prompter(), reports::flush)
@@ -284,15 +283,13 @@ public record PlaybookRunner(
     }
     List<Path> files =
         ProjectSettings.health(environment).stream()
-            .filter(
-                file ->
-                    playbooks.stream()
-                        .noneMatch(
-                            each ->
-                                Path.of(each.file())
-                                    .toAbsolutePath()
-                                    .normalize()
-                                    .equals(file.toAbsolutePath().normalize())))
+            .filter(file ->
+                playbooks.stream()
+                    .noneMatch(each ->
+                        Path.of(each.file())
+                            .toAbsolutePath()
+                            .normalize()
+                            .equals(file.toAbsolutePath().normalize())))
             .toList();
     return files.isEmpty()
         ? List.of()

@@ -100,14 +100,13 @@ final class RunReports implements EventSink, AutoCloseable {
     if (options.profile()) {
       Profile profile = new Profile();
       traces.add(profile);
-      sinks.add(
-          event -> {
-            if (event instanceof Event.TaskEnded(TaskResult result, _)) {
-              profile.addName(result.place(), result.task());
-            } else if (event instanceof Event.RunEnded ended) {
-              screen.print(profile.lines(ended.duration()));
-            }
-          });
+      sinks.add(event -> {
+        if (event instanceof Event.TaskEnded(TaskResult result, _)) {
+          profile.addName(result.place(), result.task());
+        } else if (event instanceof Event.RunEnded ended) {
+          screen.print(profile.lines(ended.duration()));
+        }
+      });
     }
   }
 
@@ -155,12 +154,11 @@ final class RunReports implements EventSink, AutoCloseable {
           report(file, ended -> ExitStatus.of(ended, mode).number(), clock, author, environment);
       reports.add(report);
       if (report instanceof GraphReport graph) {
-        reports.add(
-            event -> {
-              if (event instanceof Event.RunEnded && graph.isWithoutClusters()) {
-                reports.note("The picture shows only hosts: no task uses a cluster module.");
-              }
-            });
+        reports.add(event -> {
+          if (event instanceof Event.RunEnded && graph.isWithoutClusters()) {
+            reports.note("The picture shows only hosts: no task uses a cluster module.");
+          }
+        });
       }
     }
     return reports;
@@ -248,16 +246,15 @@ final class RunReports implements EventSink, AutoCloseable {
   @Override
   public void accept(Event event) {
     // A report that cannot be written must not end the run, nor hide its result.
-    sinks.removeIf(
-        report -> {
-          try {
-            report.accept(event);
-            return false;
-          } catch (UncheckedIOException e) {
-            err.println("Error: " + e.getMessage() + ": " + reason(e));
-            return true;
-          }
-        });
+    sinks.removeIf(report -> {
+      try {
+        report.accept(event);
+        return false;
+      } catch (UncheckedIOException e) {
+        err.println("Error: " + e.getMessage() + ": " + reason(e));
+        return true;
+      }
+    });
   }
 
   private static String reason(UncheckedIOException e) {
@@ -290,11 +287,10 @@ final class RunReports implements EventSink, AutoCloseable {
 
   /** Returns an environment whose questions are not overwritten by the live area. */
   ProcessEnvironment forQuestions(ProcessEnvironment environment) {
-    return environment.withPrompter(
-        (text, hidden) -> {
-          flushWarnings.run();
-          return screen.whileAsking(() -> environment.prompter().prompt(text, hidden));
-        });
+    return environment.withPrompter((text, hidden) -> {
+      flushWarnings.run();
+      return screen.whileAsking(() -> environment.prompter().prompt(text, hidden));
+    });
   }
 
   /** Notes a result that the reports get only as skipped. */

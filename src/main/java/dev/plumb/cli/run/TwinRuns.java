@@ -114,13 +114,12 @@ public class TwinRuns implements TwinTrial.Runner {
         .login(target)
         .or(() -> Optional.of(target).filter(_ -> target.kind() == Target.Kind.LOCAL))
         .map(lab::to)
-        .orElseGet(
-            () ->
-                new UnreachableHost(
-                    Diagnostic.error(
-                        "Host has no twin",
-                        "The variables of %s lead to %s, but a test with --base reaches only its twins. Set the address in the inventory, not in a play."
-                            .formatted(target.host(), target.address()))));
+        .orElseGet(() ->
+            new UnreachableHost(
+                Diagnostic.error(
+                    "Host has no twin",
+                    "The variables of %s lead to %s, but a test with --base reaches only its twins. Set the address in the inventory, not in a play."
+                        .formatted(target.host(), target.address()))));
   }
 
   private Engine engine(EventSink events) {
@@ -154,11 +153,10 @@ public class TwinRuns implements TwinTrial.Runner {
       for (var session : play.target().sessions()) {
         session
             .target()
-            .ifPresent(
-                target -> {
-                  targets.add(target);
-                  roles.computeIfAbsent(target.host(), _ -> new HashSet<>()).addAll(names);
-                });
+            .ifPresent(target -> {
+              targets.add(target);
+              roles.computeIfAbsent(target.host(), _ -> new HashSet<>()).addAll(names);
+            });
       }
       peers.addAll(
           PeerGroups.of(
@@ -291,18 +289,17 @@ public class TwinRuns implements TwinTrial.Runner {
             InstantSource.system(),
             RunAuthor.thisProcess(),
             environment)) {
-      reports.describe(
-          () ->
-              new RunSubject(
-                  playbook.toString(),
-                  "twins of "
-                      + (hosts.inventory().isEmpty()
-                          ? Inventories.DEFAULT
-                          : String.join(", ", hosts.inventory())),
-                  Wiring.checkout(playbooks, hosts, environment).commitForPeople()
-                      + " on top of "
-                      + base,
-                  Optional.of(report.summary())));
+      reports.describe(() ->
+          new RunSubject(
+              playbook.toString(),
+              "twins of "
+                  + (hosts.inventory().isEmpty()
+                      ? Inventories.DEFAULT
+                      : String.join(", ", hosts.inventory())),
+              Wiring.checkout(playbooks, hosts, environment).commitForPeople()
+                  + " on top of "
+                  + base,
+              Optional.of(report.summary())));
       return ExitStatus.of(report.publish(began, Instant.now(), reports), Mode.APPLY);
     }
   }

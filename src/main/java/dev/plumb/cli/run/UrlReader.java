@@ -91,10 +91,9 @@ final class UrlReader {
     String proxy = variable.apply(uri.getScheme() + "_proxy");
     boolean direct =
         Stream.of(variable.apply("no_proxy").split("[,\\s]+"))
-            .anyMatch(
-                host ->
-                    host.equals("*")
-                        || ("." + uri.getHost()).endsWith("." + host.replaceFirst("^\\.", "")));
+            .anyMatch(host ->
+                host.equals("*")
+                    || ("." + uri.getHost()).endsWith("." + host.replaceFirst("^\\.", "")));
     if (proxy.isEmpty() || direct) {
       return Proxy.NO_PROXY;
     }

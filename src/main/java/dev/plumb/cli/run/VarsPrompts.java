@@ -47,14 +47,11 @@ public final class VarsPrompts {
   private static List<Playbook> withAnswers(
       List<Playbook> playbooks, Set<String> given, Function<Prompt, Value> answers) {
     return playbooks.stream()
-        .map(
-            playbook ->
-                new Playbook(
-                    playbook.file(),
-                    playbook.plays().stream()
-                        .map(play -> withAnswers(play, given, answers))
-                        .toList(),
-                    playbook.warnings()))
+        .map(playbook ->
+            new Playbook(
+                playbook.file(),
+                playbook.plays().stream().map(play -> withAnswers(play, given, answers)).toList(),
+                playbook.warnings()))
         .toList();
   }
 
@@ -90,12 +87,11 @@ public final class VarsPrompts {
         .prompt(shown, prompt.hidden())
         .filter(answer -> !answer.isEmpty() || prompt.defaultAnswer().isEmpty())
         .or(prompt::defaultAnswer)
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "No terminal to ask on",
-                    prompt.place(),
-                    "The play asks for \"%s\", but there is no terminal to answer on. Set it with:\n    -e %s=VALUE"
-                        .formatted(prompt.name(), prompt.name())));
+        .orElseThrow(() ->
+            new BadInputException(
+                "No terminal to ask on",
+                prompt.place(),
+                "The play asks for \"%s\", but there is no terminal to answer on. Set it with:\n    -e %s=VALUE"
+                    .formatted(prompt.name(), prompt.name())));
   }
 }

@@ -215,9 +215,8 @@ public final class Wiring {
       ProcessEnvironment environment, HostConnection.Factory workers) {
     OutputMemory memory = new OutputMemory();
     Consumer<Diagnostic> warnings = warnOnce(environment);
-    return environment.withConnections(
-        (target, _) ->
-            new ShellHost(target, workers.to(target, warnings), Timeouts.DEFAULT, memory));
+    return environment.withConnections((target, _) ->
+        new ShellHost(target, workers.to(target, warnings), Timeouts.DEFAULT, memory));
   }
 
   /** Returns how a worker connects for submitters. It reads its keys again for each connection. */

@@ -106,13 +106,12 @@ final class TrainingSshServer implements AutoCloseable {
       server.setKeyPairProvider(KeyPairProvider.wrap(host));
       server.setPublickeyAuthenticator((_, key, _) -> KeyUtils.compareKeys(key, user.getPublic()));
       String programs = folder.resolve(PROGRAMS).toString();
-      server.setCommandFactory(
-          (channel, line) -> {
-            sendHostKeys(channel.getSession());
-            // ProcessShellFactory would run the line alone.
-            return new InvertedShellWrapper(
-                new ProcessShell("/bin/sh", "-c", HOST_ENVIRONMENT, "sh", programs, line));
-          });
+      server.setCommandFactory((channel, line) -> {
+        sendHostKeys(channel.getSession());
+        // ProcessShellFactory would run the line alone.
+        return new InvertedShellWrapper(
+            new ProcessShell("/bin/sh", "-c", HOST_ENVIRONMENT, "sh", programs, line));
+      });
       server.start();
       Path key = folder.resolve(KEY);
       Files.createFile(

@@ -66,12 +66,10 @@ public final class ClusterStatus implements EventSink {
           CompletableFuture.supplyAsync(
               () -> NotebookAddress.problem(url), Thread::startVirtualThread));
     }
-    answers.forEach(
-        (name, answer) ->
-            answer
-                .join()
-                .ifPresent(
-                    why -> hosts.computeIfPresent(name, (_, host) -> unanswered(host, why))));
+    answers.forEach((name, answer) ->
+        answer
+            .join()
+            .ifPresent(why -> hosts.computeIfPresent(name, (_, host) -> unanswered(host, why))));
   }
 
   /** A port may be closed on purpose, unless the inventory declares it public. */
@@ -100,11 +98,10 @@ public final class ClusterStatus implements EventSink {
   public JsonView json() {
     Map<String, Value> reports = new LinkedHashMap<>();
     Map<String, Value> members = new TreeMap<>();
-    hosts.forEach(
-        (name, host) -> {
-          reports.put(name, host.json());
-          members.putAll(host.object("members").json().map());
-        });
+    hosts.forEach((name, host) -> {
+      reports.put(name, host.json());
+      members.putAll(host.object("members").json().map());
+    });
     Map<String, Value> leaders = new LinkedHashMap<>();
     electing().forEach(part -> leaders.put(part, first(leaders(part))));
     return new JsonView(

@@ -119,11 +119,10 @@ public final class StatusText {
         "Also running",
         hosts.entrySet().stream()
             .filter(host -> !host.getValue().texts("other_containers").isEmpty())
-            .map(
-                host ->
-                    host.getKey()
-                        + ": "
-                        + String.join(", ", host.getValue().texts("other_containers"))));
+            .map(host ->
+                host.getKey()
+                    + ": "
+                    + String.join(", ", host.getValue().texts("other_containers"))));
     add(
         "Stand-ins",
         hosts.values().stream()
@@ -146,14 +145,12 @@ public final class StatusText {
 
   private Stream<String> crashes() {
     List<String> all = new ArrayList<>();
-    hosts.forEach(
-        (name, host) ->
-            host.object("crashes")
-                .json()
-                .map()
-                .forEach(
-                    (what, count) ->
-                        all.add("%s: %s, %s in the last hour".formatted(name, what, count))));
+    hosts.forEach((name, host) ->
+        host.object("crashes")
+            .json()
+            .map()
+            .forEach((what, count) ->
+                all.add("%s: %s, %s in the last hour".formatted(name, what, count))));
     return all.stream();
   }
 
@@ -178,9 +175,8 @@ public final class StatusText {
         .flatMap(host -> host.objects("certificates").stream())
         .forEach(one -> ends.merge(one.text("name"), seconds(one, "ends"), Math::min));
     return ends.entrySet().stream()
-        .map(
-            end ->
-                "%s: until %s".formatted(end.getKey(), LocalDate.ofEpochDay(end.getValue() / DAY)));
+        .map(end ->
+            "%s: until %s".formatted(end.getKey(), LocalDate.ofEpochDay(end.getValue() / DAY)));
   }
 
   private void add(String title, Stream<String> texts) {

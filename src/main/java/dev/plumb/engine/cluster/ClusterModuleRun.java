@@ -111,15 +111,13 @@ final class ClusterModuleRun<S extends Record, T> {
     Map<HostName, Outcome> outcomes =
         firstProbe() instanceof Next.Done done ? done.outcomes() : checkRounds();
     if (context.mode().check()) {
-      fallback.ifPresent(
-          daemons ->
-              outcomes.replaceAll(
-                  (host, outcome) -> daemons.predicted(host, outcome, context, hosts.observed())));
+      fallback.ifPresent(daemons ->
+          outcomes.replaceAll(
+              (host, outcome) -> daemons.predicted(host, outcome, context, hosts.observed())));
     }
     Map<HostName, List<Change>> changes = new TreeMap<>();
-    outcomes.forEach(
-        (host, outcome) ->
-            changes.put(host, outcome.status() == Status.CHANGED ? outcome.changes() : List.of()));
+    outcomes.forEach((host, outcome) ->
+        changes.put(host, outcome.status() == Status.CHANGED ? outcome.changes() : List.of()));
     records.label(changes, acted);
     return outcomes;
   }
@@ -202,12 +200,11 @@ final class ClusterModuleRun<S extends Record, T> {
         case ClusterPlan.InSync<T> _ -> {
           Map<HostName, Outcome> outcomes = progress.inSync();
           records.succeeded(outcomes);
-          fallback.ifPresent(
-              daemons ->
-                  context
-                      .executor()
-                      .runUntilBlocked(
-                          List.copyOf(progress.states().keySet()), daemons::copyIfMissing));
+          fallback.ifPresent(daemons ->
+              context
+                  .executor()
+                  .runUntilBlocked(
+                      List.copyOf(progress.states().keySet()), daemons::copyIfMissing));
           return outcomes;
         }
         case ClusterPlan.Needed<T>(List<HostChange> needed, Map<HostName, T> _) -> {
@@ -404,12 +401,11 @@ final class ClusterModuleRun<S extends Record, T> {
       if (failure.isPresent()) {
         return failure.get();
       }
-      results.forEach(
-          (host, result) -> {
-            if (result instanceof StepsResult.Succeeded<T>(Optional<ProbeResult<T>> after)) {
-              after.ifPresent(seen -> probed.put(host, seen));
-            }
-          });
+      results.forEach((host, result) -> {
+        if (result instanceof StepsResult.Succeeded<T>(Optional<ProbeResult<T>> after)) {
+          after.ifPresent(seen -> probed.put(host, seen));
+        }
+      });
       fallback.ifPresent(daemons -> group.forEach(daemons::succeeded));
     }
     return probeOthers(probed);
@@ -554,18 +550,16 @@ final class ClusterModuleRun<S extends Record, T> {
             member -> seen.put(member.name(), probe(member)));
     progress.states().clear();
     Map<HostName, String> unreadable = new TreeMap<>();
-    seen.forEach(
-        (host, one) -> {
-          switch (one) {
-            case ProbeResult.Unreachable<T>(Diagnostic reason) -> progress.lost(host, reason);
-            case ProbeResult.Read<T>(Reading.Unreadable<T>(String why)) ->
-                unreadable.put(host, why);
-            case ProbeResult.Read<T>(Reading.Observed<T>(T state)) -> {
-              module.secrets(state).forEach(context.events()::mask);
-              progress.states().put(host, state);
-            }
-          }
-        });
+    seen.forEach((host, one) -> {
+      switch (one) {
+        case ProbeResult.Unreachable<T>(Diagnostic reason) -> progress.lost(host, reason);
+        case ProbeResult.Read<T>(Reading.Unreadable<T>(String why)) -> unreadable.put(host, why);
+        case ProbeResult.Read<T>(Reading.Observed<T>(T state)) -> {
+          module.secrets(state).forEach(context.events()::mask);
+          progress.states().put(host, state);
+        }
+      }
+    });
     if (unreadable.isEmpty()) {
       return new Next.Continue();
     }

@@ -86,13 +86,12 @@ final class ClusterProgress<S extends Record, T> {
     Map<HostName, Outcome> outcomes =
         checkOutcomes(
             Optional.of(Outcome.unknownUntilApply(others).because(ResultCause.Kind.OTHER_HOST)));
-    obstacles.forEach(
-        (host, why) -> {
-          if (!changes.containsKey(host)) {
-            outcomes.put(
-                host, Outcome.unknownUntilApply(why.summary()).because(ResultCause.Kind.BLOCKED));
-          }
-        });
+    obstacles.forEach((host, why) -> {
+      if (!changes.containsKey(host)) {
+        outcomes.put(
+            host, Outcome.unknownUntilApply(why.summary()).because(ResultCause.Kind.BLOCKED));
+      }
+    });
     return outcomes;
   }
 
@@ -134,15 +133,13 @@ final class ClusterProgress<S extends Record, T> {
    * @param unknown the outcome of hosts without changes, if their state is unknown
    */
   Map<HostName, Outcome> checkOutcomes(Optional<Outcome> unknown) {
-    return outcomes(
-        member -> {
-          List<Change> own = changes.getOrDefault(member.name(), List.of());
-          return !own.isEmpty()
-              ? Outcome.of(Status.CHANGED, true).with(own)
-              : unknown.orElseGet(
-                  () ->
-                      changes.isEmpty() ? Outcome.ok(result(member)) : Outcome.of(Status.OK, true));
-        });
+    return outcomes(member -> {
+      List<Change> own = changes.getOrDefault(member.name(), List.of());
+      return !own.isEmpty()
+          ? Outcome.of(Status.CHANGED, true).with(own)
+          : unknown.orElseGet(
+              () -> changes.isEmpty() ? Outcome.ok(result(member)) : Outcome.of(Status.OK, true));
+    });
   }
 
   /** Ends the task with everything in sync. */
@@ -186,14 +183,13 @@ final class ClusterProgress<S extends Record, T> {
       return new Next.Continue();
     }
     StringBuilder still = new StringBuilder();
-    needed.forEach(
-        change ->
-            still
-                .append("    ")
-                .append(change.host())
-                .append(": ")
-                .append(change.change().describe())
-                .append('\n'));
+    needed.forEach(change ->
+        still
+            .append("    ")
+            .append(change.host())
+            .append(": ")
+            .append(change.change().describe())
+            .append('\n'));
     return new Next.Done(
         failed(
             Diagnostic.error(
@@ -208,19 +204,16 @@ final class ClusterProgress<S extends Record, T> {
   Map<HostName, Outcome> unreadable(Map<HostName, String> why, boolean pendingChange) {
     String names = String.join(", ", why.keySet().stream().map(HostName::value).toList());
     if (pendingChange) {
-      return outcomes(
-          _ ->
-              Outcome.unknownUntilApply("could not probe " + names)
-                  .because(ResultCause.Kind.BLOCKED));
+      return outcomes(_ ->
+          Outcome.unknownUntilApply("could not probe " + names).because(ResultCause.Kind.BLOCKED));
     }
-    return outcomes(
-        member -> {
-          String own = why.get(member.name());
-          return own != null
-              ? Outcome.unreadable(own, !changes.isEmpty())
-              : reportedElsewhere(
-                  Status.FAILED, "could not probe " + names + ", so nothing is planned");
-        });
+    return outcomes(member -> {
+      String own = why.get(member.name());
+      return own != null
+          ? Outcome.unreadable(own, !changes.isEmpty())
+          : reportedElsewhere(
+              Status.FAILED, "could not probe " + names + ", so nothing is planned");
+    });
   }
 
   /** Fails the task on all hosts because of some: their shared state is incomplete. */
@@ -246,11 +239,10 @@ final class ClusterProgress<S extends Record, T> {
   }
 
   Map<HostName, Outcome> reportedOn(HostName first, Status status, Diagnostic reason) {
-    return outcomes(
-        member ->
-            member.name().equals(first)
-                ? Outcome.failed(reason).with(status)
-                : reportedElsewhere(status, reason.summary() + ", see " + first));
+    return outcomes(member ->
+        member.name().equals(first)
+            ? Outcome.failed(reason).with(status)
+            : reportedElsewhere(status, reason.summary() + ", see " + first));
   }
 
   private static Outcome reportedElsewhere(Status status, String message) {
@@ -263,26 +255,23 @@ final class ClusterProgress<S extends Record, T> {
   }
 
   Map<HostName, Outcome> interrupted() {
-    return outcomes(
-        member ->
-            changes.containsKey(member.name())
-                ? inSync(member).withMessage(Outcome.INTERRUPTED)
-                : Outcome.skipped(Outcome.INTERRUPTED));
+    return outcomes(member ->
+        changes.containsKey(member.name())
+            ? inSync(member).withMessage(Outcome.INTERRUPTED)
+            : Outcome.skipped(Outcome.INTERRUPTED));
   }
 
   private Map<HostName, Outcome> outcomes(Function<Participant<S, T>, Outcome> each) {
     Map<HostName, Outcome> outcomes = new LinkedHashMap<>();
-    members.forEach(
-        (name, member) -> {
-          Diagnostic lost = unreachable.get(name);
-          Outcome outcome =
-              lost == null
-                  ? Objects.requireNonNullElseGet(isolated.get(name), () -> each.apply(member))
-                  : Outcome.failed(lost).with(Status.UNREACHABLE);
-          outcomes.put(
-              name,
-              outcome.failed() ? outcome.with(changes.getOrDefault(name, List.of())) : outcome);
-        });
+    members.forEach((name, member) -> {
+      Diagnostic lost = unreachable.get(name);
+      Outcome outcome =
+          lost == null
+              ? Objects.requireNonNullElseGet(isolated.get(name), () -> each.apply(member))
+              : Outcome.failed(lost).with(Status.UNREACHABLE);
+      outcomes.put(
+          name, outcome.failed() ? outcome.with(changes.getOrDefault(name, List.of())) : outcome);
+    });
     return outcomes;
   }
 }

@@ -71,11 +71,10 @@ public final class ClusterTaskRun {
     /** Ends the task on this host if the work fails. */
     private void tryTo(Runnable work) {
       Outcome outcome =
-          Outcome.catching(
-              () -> {
-                work.run();
-                return Outcome.ok(Map.of());
-              });
+          Outcome.catching(() -> {
+            work.run();
+            return Outcome.ok(Map.of());
+          });
       earlyEnd = outcome.failed() ? outcome : earlyEnd;
     }
 

@@ -223,24 +223,22 @@ final class DaemonFallback<S extends Record, T> {
     Map<HostName, Outcome> outcomes = new LinkedHashMap<>(ended);
     unconfirmed
         .entrySet()
-        .removeIf(
-            each ->
-                !hasFailed(ended.get(each.getKey()))
-                    || hasFailedToKeep(each.getValue(), ended.get(each.getKey())));
+        .removeIf(each ->
+            !hasFailed(ended.get(each.getKey()))
+                || hasFailedToKeep(each.getValue(), ended.get(each.getKey())));
     if (unconfirmed.isEmpty()) {
       return outcomes;
     }
     Set<String> rejected = new TreeSet<>();
-    unconfirmed.forEach(
-        (host, daemon) -> {
-          if (!daemon.reversible()) {
-            // After a wait alone, no step has discarded the copy yet.
-            var _ = run(host, command(FORGET, daemon, List.of()));
-          }
-          Optional<Exec.Exited> result = run(host, command(TAKE_BACK, daemon, List.of()));
-          result.ifPresent(exited -> rejected.addAll(exited.out().lines().toList()));
-          outcomes.computeIfPresent(host, (_, outcome) -> explained(outcome, daemon, result));
-        });
+    unconfirmed.forEach((host, daemon) -> {
+      if (!daemon.reversible()) {
+        // After a wait alone, no step has discarded the copy yet.
+        var _ = run(host, command(FORGET, daemon, List.of()));
+      }
+      Optional<Exec.Exited> result = run(host, command(TAKE_BACK, daemon, List.of()));
+      result.ifPresent(exited -> rejected.addAll(exited.out().lines().toList()));
+      outcomes.computeIfPresent(host, (_, outcome) -> explained(outcome, daemon, result));
+    });
     for (HostName host : progress.states().keySet()) {
       if (!unconfirmed.containsKey(host) && hasFailed(ended.get(host))) {
         outcomes.computeIfPresent(host, (_, outcome) -> withdraw(host, outcome, rejected));

@@ -232,20 +232,16 @@ final class ApplyHistory {
     boolean isShared =
         standing == Standing.REPLACED
             && last(now)
-                .filter(
-                    entry ->
-                        !entry
-                            .by()
-                            .playbook()
-                            .equals(
-                                entries.get(latest.getOrDefault(now.digest(), 0)).by().playbook()))
+                .filter(entry ->
+                    !entry
+                        .by()
+                        .playbook()
+                        .equals(entries.get(latest.getOrDefault(now.digest(), 0)).by().playbook()))
                 .isPresent();
     boolean changedByOther =
         before
-            .filter(
-                entry ->
-                    entry.state() == AppliedCall.State.CHANGED
-                        && !entry.digest().equals(now.digest()))
+            .filter(entry ->
+                entry.state() == AppliedCall.State.CHANGED && !entry.digest().equals(now.digest()))
             .isPresent();
     boolean wasManaged =
         last(

@@ -279,11 +279,10 @@ public final class DriftTracker {
       changes.stream()
           .filter(change -> change.file().isEmpty())
           .limit(MAX_MADE)
-          .forEach(
-              change ->
-                  made.put(
-                      Declaration.MADE + Digests.fast(change.property()),
-                      Digests.fast(change.after())));
+          .forEach(change ->
+              made.put(
+                  Declaration.MADE + Digests.fast(change.property()),
+                  Digests.fast(change.after())));
       declaration = declaration.withFound(made);
     }
     writer(call)
@@ -364,18 +363,17 @@ public final class DriftTracker {
         .lastInEffect(now)
         .filter(_ -> record.standing(now) != ApplyHistory.Standing.CURRENT)
         .map(AppliedCall::by)
-        .ifPresent(
-            by -> {
-              if (refusesNewerWork
-                  && checkout().ageByRemote(by.commit()) instanceof ProjectCheckout.Age.Newer) {
-                if (!run.isCheck()) {
-                  throw new BadInputException(behind(by));
-                }
-                warn.accept(behind(by));
-              } else if (warned.add(by.commit())) {
-                lackedCommit(by).ifPresent(warn);
-              }
-            });
+        .ifPresent(by -> {
+          if (refusesNewerWork
+              && checkout().ageByRemote(by.commit()) instanceof ProjectCheckout.Age.Newer) {
+            if (!run.isCheck()) {
+              throw new BadInputException(behind(by));
+            }
+            warn.accept(behind(by));
+          } else if (warned.add(by.commit())) {
+            lackedCommit(by).ifPresent(warn);
+          }
+        });
   }
 
   private static Diagnostic behind(LastApplied by) {
@@ -528,40 +526,36 @@ public final class DriftTracker {
   private Map<Owner, List<String>> notes(
       Set<HostName> hosts, Function<RecordWriter, List<String>> kind) {
     Map<Owner, List<String>> found = new HashMap<>();
-    records.forEach(
-        (owner, writer) -> {
-          if (owner.session().target().filter(to -> hosts.contains(to.host())).isPresent()
-              && !kind.apply(writer).isEmpty()) {
-            found.put(owner, kind.apply(writer));
-          }
-        });
+    records.forEach((owner, writer) -> {
+      if (owner.session().target().filter(to -> hosts.contains(to.host())).isPresent()
+          && !kind.apply(writer).isEmpty()) {
+        found.put(owner, kind.apply(writer));
+      }
+    });
     return found;
   }
 
   /** Returns by host the users in whose records this run has declared something. */
   public Map<HostName, List<Owner>> owners() {
     Map<HostName, List<Owner>> all = new HashMap<>();
-    records.forEach(
-        (owner, writer) ->
-            owner
-                .session()
-                .target()
-                .filter(_ -> writer.hasCalls())
-                .ifPresent(
-                    to -> all.computeIfAbsent(to.host(), _ -> new ArrayList<>()).add(owner)));
+    records.forEach((owner, writer) ->
+        owner
+            .session()
+            .target()
+            .filter(_ -> writer.hasCalls())
+            .ifPresent(to -> all.computeIfAbsent(to.host(), _ -> new ArrayList<>()).add(owner)));
     return all;
   }
 
   /** Returns the latest that some of a host's records had before this run. */
   public PassedTests passedTests(HostName host, List<Owner> owners) {
     return owners.stream()
-        .flatMap(
-            owner ->
-                writer(owner)
-                    .stored()
-                    .record()
-                    .latest(PassedTests.entry(checkout().owner(), host))
-                    .stream())
+        .flatMap(owner ->
+            writer(owner)
+                .stored()
+                .record()
+                .latest(PassedTests.entry(checkout().owner(), host))
+                .stream())
         .max(Comparator.comparing(entry -> entry.by().run()))
         .map(PassedTests::read)
         .orElse(PassedTests.NONE);
@@ -613,10 +607,9 @@ public final class DriftTracker {
   public String linesOfPrune(Owner owner, LedgerEntry entry) {
     return entry.uses().stream()
         .flatMap(use -> writer(owner).stored().record().latest(use.declaration()).stream())
-        .map(
-            old ->
-                RecordLog.call(
-                    AppliedCall.State.UNDONE, RecordLog.NOW, old.declaration().withFound(Map.of())))
+        .map(old ->
+            RecordLog.call(
+                AppliedCall.State.UNDONE, RecordLog.NOW, old.declaration().withFound(Map.of())))
         .collect(Collectors.joining());
   }
 
@@ -658,12 +651,10 @@ public final class DriftTracker {
       Call call, List<TaskInstance> handlers, Function<TaskInstance, List<?>> rendered) {
     ApplyHistory record = writer(call).stored().record();
     return handlers.stream()
-        .filter(
-            handler ->
-                !record.contains(Declarations.ofHandler(handler.task()))
-                    || Declarations.ofRendered(handler.task(), rendered.apply(handler)).stream()
-                        .anyMatch(
-                            now -> !record.contains(now) && record.lastOfThing(now).isPresent()))
+        .filter(handler ->
+            !record.contains(Declarations.ofHandler(handler.task()))
+                || Declarations.ofRendered(handler.task(), rendered.apply(handler)).stream()
+                    .anyMatch(now -> !record.contains(now) && record.lastOfThing(now).isPresent()))
         .filter(_ -> record.contains(declarations.asIn(record, call.subject())))
         .map(TaskInstance::task)
         .findFirst();

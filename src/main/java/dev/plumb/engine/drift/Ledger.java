@@ -133,11 +133,10 @@ public final class Ledger {
   Stream<String> storedOwnersExceptAliases(Holder own, Set<HostName> inventory) {
     String ownGroup = own.firstRun().orElse(own.machine());
     return stored.ownersByFirstRun(inventory).entrySet().stream()
-        .flatMap(
-            group ->
-                group.getKey().equals(ownGroup)
-                    ? group.getValue().getOrDefault(own.host(), List.of()).stream()
-                    : group.getValue().values().stream().flatMap(List::stream));
+        .flatMap(group ->
+            group.getKey().equals(ownGroup)
+                ? group.getValue().getOrDefault(own.host(), List.of()).stream()
+                : group.getValue().values().stream().flatMap(List::stream));
   }
 
   /** Returns one of an owner's entries, which all state the same holder. */
@@ -183,13 +182,12 @@ public final class Ledger {
     texts.putAll(changed.subMap(thing + ".", thing + "/"));
     texts.values().removeIf(GONE::equals);
     Map<String, LedgerEntry> found = LinkedHashMap.newLinkedHashMap(texts.size());
-    texts.forEach(
-        (key, text) ->
-            found.put(
-                key,
-                texts.size() > 1
-                    ? stored.common.computeIfAbsent(text, LedgerEntry::read)
-                    : LedgerEntry.read(text)));
+    texts.forEach((key, text) ->
+        found.put(
+            key,
+            texts.size() > 1
+                ? stored.common.computeIfAbsent(text, LedgerEntry::read)
+                : LedgerEntry.read(text)));
     return found;
   }
 
@@ -272,12 +270,11 @@ public final class Ledger {
 
   /** An entry that has changed meanwhile is written again: this write may have arrived last. */
   synchronized void endWrite(Map<String, String> texts, boolean succeeded) {
-    texts.forEach(
-        (key, text) -> {
-          if (!succeeded || !text.equals(text(key))) {
-            unwritten.add(key);
-          }
-        });
+    texts.forEach((key, text) -> {
+      if (!succeeded || !text.equals(text(key))) {
+        unwritten.add(key);
+      }
+    });
   }
 
   /**
@@ -288,12 +285,11 @@ public final class Ledger {
         earlier.keySet().stream()
             .map(Ledger::thingOf)
             .collect(Collectors.toCollection(HashSet::new));
-    earlier.forEach(
-        (key, text) -> {
-          if (!text.equals(GONE) && LedgerEntry.read(text).made().isPresent()) {
-            things.remove(thingOf(key));
-          }
-        });
+    earlier.forEach((key, text) -> {
+      if (!text.equals(GONE) && LedgerEntry.read(text).made().isPresent()) {
+        things.remove(thingOf(key));
+      }
+    });
     return things.stream()
         .flatMap(thing -> of(thing).entrySet().stream())
         .filter(

@@ -40,10 +40,9 @@ public record ModificationTimes(DriftTracker.Call checked) {
   private Probe<Boolean> privacy(Change change) {
     return change
         .file()
-        .map(
-            file ->
-                HostText.privacyOf(
-                    file.path(), checked.session(), checked.call().instance().playbook()))
+        .map(file ->
+            HostText.privacyOf(
+                file.path(), checked.session(), checked.call().instance().playbook()))
         .orElseGet(() -> Probe.constant(false));
   }
 
@@ -53,11 +52,8 @@ public record ModificationTimes(DriftTracker.Call checked) {
         change
             .file()
             .map(FileText::path)
-            .or(
-                () ->
-                    isStatus || change.property().equals("content")
-                        ? onlyPath()
-                        : Optional.empty());
+            .or(() ->
+                isStatus || change.property().equals("content") ? onlyPath() : Optional.empty());
     return path.map(found -> isStatus ? FileTimes.ofStatus(found) : FileTimes.ofContent(found))
         .orElseGet(() -> Probe.constant(Optional.empty()));
   }
@@ -69,10 +65,8 @@ public record ModificationTimes(DriftTracker.Call checked) {
           checked.findings().paths().entrySet().stream()
               .filter(found -> found.getValue().type() == type)
               .map(found -> found.getKey())
-              .filter(
-                  path ->
-                      checked.call().footprint().paths().stream()
-                          .anyMatch(use -> use.mayChange(path)))
+              .filter(path ->
+                  checked.call().footprint().paths().stream().anyMatch(use -> use.mayChange(path)))
               .toList();
       if (!paths.isEmpty()) {
         return Optional.of(paths.getFirst()).filter(_ -> paths.size() == 1);

@@ -139,14 +139,13 @@ record OlderNote(SortedMap<String, String> declared, SortedMap<String, String> m
     Map<String, OlderNote> tasks = new TreeMap<>();
     lines
         .lines()
-        .forEach(
-            line -> {
-              String[] words = line.split(" ", -1);
-              if (words.length == 3 && isWhole(words[2])) {
-                OlderNote task = new OlderNote(digests(words[1]), digests(words[2]));
-                tasks.merge(words[0], task, OlderNote::followedBy);
-              }
-            });
+        .forEach(line -> {
+          String[] words = line.split(" ", -1);
+          if (words.length == 3 && isWhole(words[2])) {
+            OlderNote task = new OlderNote(digests(words[1]), digests(words[2]));
+            tasks.merge(words[0], task, OlderNote::followedBy);
+          }
+        });
     return tasks;
   }
 

@@ -50,11 +50,10 @@ final class OlderNotes {
     boolean isLatest =
         last.declared().equals(now.declared())
             && Objects.equals(runOfTask.get(key), runOfTarget.get(last.target()));
-    return Optional.of(
-        change -> {
-          Origin origin =
-              MANAGED_LATER.contains(change.property()) ? Origin.PENDING : last.origin(change, now);
-          return origin == Origin.DRIFT && !isLatest ? Origin.NONE : origin;
-        });
+    return Optional.of(change -> {
+      Origin origin =
+          MANAGED_LATER.contains(change.property()) ? Origin.PENDING : last.origin(change, now);
+      return origin == Origin.DRIFT && !isLatest ? Origin.NONE : origin;
+    });
   }
 }

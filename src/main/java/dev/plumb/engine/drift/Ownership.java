@@ -80,10 +80,9 @@ public final class Ownership {
         host,
         _ ->
             Stream.of(host, host + "\n" + checkout.inventory())
-                .flatMap(
-                    where ->
-                        checkout.identities().stream()
-                            .map(project -> Holder.id(project, checkout.playbook(), where)))
+                .flatMap(where ->
+                    checkout.identities().stream()
+                        .map(project -> Holder.id(project, checkout.playbook(), where)))
                 .toList());
   }
 
@@ -155,11 +154,10 @@ public final class Ownership {
     return session
         .target()
         .filter(_ -> !session.isLocal())
-        .map(
-            to ->
-                Digests.fast(to.address() + to.login().port()).substring(0, 6)
-                    + Holder.FIRST_RUN
-                    + firstRun)
+        .map(to ->
+            Digests.fast(to.address() + to.login().port()).substring(0, 6)
+                + Holder.FIRST_RUN
+                + firstRun)
         .orElse("");
   }
 
@@ -246,11 +244,10 @@ public final class Ownership {
     Stream<String> own =
         Stream.concat(things.stream(), found.replaced().stream())
             .map(thing -> id(thing, call))
-            .flatMap(
-                id ->
-                    Stream.concat(
-                        Stream.of(ownKey(id, host, ledger.of(id), ledger)),
-                        ledger.of(id).keySet().stream()));
+            .flatMap(id ->
+                Stream.concat(
+                    Stream.of(ownKey(id, host, ledger.of(id), ledger)),
+                    ledger.of(id).keySet().stream()));
     Stream<String> deleted =
         call.footprint().paths().stream()
             .filter(use -> use.access() == PathUse.Access.REMOVES)
@@ -272,39 +269,32 @@ public final class Ownership {
                 .filter(id -> !after.containsKey(id));
     boolean replacesForeign = replaced.filter(id -> made(ledger.of(id)).isEmpty()).isPresent();
     replaced.ifPresent(id -> ledger.of(id).keySet().forEach(ledger::remove));
-    after.forEach(
-        (plainId, now) -> {
-          String id = id(plainId, now, call);
-          Map<String, LedgerEntry> known = ledger.of(id);
-          Thing was = before.getOrDefault(plainId, now);
-          if (now.isAbsent()) {
-            // What existed before plumb stays foreign if a later task or run brings it back.
-            known.forEach((key, entry) -> entry.made().ifPresent(_ -> ledger.remove(key)));
-            if (now.isPath() && !was.isAbsent()) {
-              ledger.madeWithin(now.file()).forEach(ledger::remove);
-            }
-            if (was.isAbsent() || !known.isEmpty()) {
-              return;
-            }
-          }
-          boolean slow = declaration.digest().startsWith(Digests.SLOW);
-          Optional<Thing> made =
-              known.isEmpty()
-                  ? Optional.of(now)
-                      .filter(
-                          _ ->
-                              !now.isAbsent()
-                                  && isMade(was, result)
-                                  && (now.isPath() || !replacesForeign))
-                      .map(thing -> stored(thing, call, slow))
-                  : made(known)
-                      .map(
-                          old ->
-                              result.changes().isEmpty()
-                                  ? old
-                                  : updated(old, was, now, result, slow));
-          put(result, declaration, ledger, id, known, now, made);
-        });
+    after.forEach((plainId, now) -> {
+      String id = id(plainId, now, call);
+      Map<String, LedgerEntry> known = ledger.of(id);
+      Thing was = before.getOrDefault(plainId, now);
+      if (now.isAbsent()) {
+        // What existed before plumb stays foreign if a later task or run brings it back.
+        known.forEach((key, entry) -> entry.made().ifPresent(_ -> ledger.remove(key)));
+        if (now.isPath() && !was.isAbsent()) {
+          ledger.madeWithin(now.file()).forEach(ledger::remove);
+        }
+        if (was.isAbsent() || !known.isEmpty()) {
+          return;
+        }
+      }
+      boolean slow = declaration.digest().startsWith(Digests.SLOW);
+      Optional<Thing> made =
+          known.isEmpty()
+              ? Optional.of(now)
+                  .filter(_ ->
+                      !now.isAbsent() && isMade(was, result) && (now.isPath() || !replacesForeign))
+                  .map(thing -> stored(thing, call, slow))
+              : made(known)
+                  .map(old ->
+                      result.changes().isEmpty() ? old : updated(old, was, now, result, slow));
+      put(result, declaration, ledger, id, known, now, made);
+    });
   }
 
   private static Optional<Thing> made(Map<String, LedgerEntry> entries) {
@@ -322,11 +312,10 @@ public final class Ownership {
 
   private static boolean has(Result result, PathUse.Access access, Thing thing) {
     return result.call().footprint().paths().stream()
-        .anyMatch(
-            use ->
-                use.access() == access
-                    && (use.path().value().equals(thing.file())
-                        || (use.tree() && use.path().contains(thing.file()))));
+        .anyMatch(use ->
+            use.access() == access
+                && (use.path().value().equals(thing.file())
+                    || (use.tree() && use.path().contains(thing.file()))));
   }
 
   private Thing stored(Thing thing, ModuleCall<?, ?> call, boolean slow) {
@@ -368,17 +357,16 @@ public final class Ownership {
     boolean isDelegated = result.call().delegate().isPresent();
     String key = isDelegated ? id + "." + DELEGATED : ownKey(id, result.host(), known, ledger);
     List<TaskUse> uses = new ArrayList<>();
-    known.forEach(
-        (other, entry) -> {
-          if (!(isDelegated ? other.equals(key) : isOwn(other, entry, result.host(), ledger))) {
-            follow(other, entry, made, ledger, !isDelegated && isRenamed(entry, result.host()));
-          } else {
-            uses.addAll(entry.uses());
-            if (!other.equals(key)) {
-              ledger.remove(other);
-            }
-          }
-        });
+    known.forEach((other, entry) -> {
+      if (!(isDelegated ? other.equals(key) : isOwn(other, entry, result.host(), ledger))) {
+        follow(other, entry, made, ledger, !isDelegated && isRenamed(entry, result.host()));
+      } else {
+        uses.addAll(entry.uses());
+        if (!other.equals(key)) {
+          ledger.remove(other);
+        }
+      }
+    });
     TaskUse use =
         use(result, declaration, made, thing.isPath() && has(result, PathUse.Access.WRITES, thing));
     List<TaskUse> ofRun = current.computeIfAbsent(key, _ -> ofEarlierPlays(uses));
@@ -476,24 +464,21 @@ public final class Ownership {
     TaskInstance instance = result.call().instance();
     List<String> includes =
         instance.includes().flatMap(include -> keysOf(include).stream()).toList();
-    return made.map(
-            thing ->
-                new TaskUse(
-                    redaction.apply(instance.task().name().toString()),
-                    instance.task().module(),
-                    keysOf(instance),
-                    includes,
-                    TaskUse.itemValues(instance, result.call().item()).stream()
-                        .filter((thing.name() + "\n" + thing.file())::contains)
-                        .toList(),
-                    result.handlers(),
-                    declaration.digest(),
-                    whole,
-                    checkout.fileOf(instance.play())))
-        .orElseGet(
-            () ->
-                new TaskUse(
-                    "", "", keysOf(instance), includes, List.of(), List.of(), "", whole, ""));
+    return made.map(thing ->
+            new TaskUse(
+                redaction.apply(instance.task().name().toString()),
+                instance.task().module(),
+                keysOf(instance),
+                includes,
+                TaskUse.itemValues(instance, result.call().item()).stream()
+                    .filter((thing.name() + "\n" + thing.file())::contains)
+                    .toList(),
+                result.handlers(),
+                declaration.digest(),
+                whole,
+                checkout.fileOf(instance.play())))
+        .orElseGet(() ->
+            new TaskUse("", "", keysOf(instance), includes, List.of(), List.of(), "", whole, ""));
   }
 
   /** Counts what the tasks of earlier plays have recorded as a part of this run. */
@@ -532,21 +517,19 @@ public final class Ownership {
       Thing was = PathThings.of(text.path(), text.before().orElseThrow());
       ledger
           .of(was.id())
-          .forEach(
-              (key, entry) ->
-                  ledger.put(
-                      key,
-                      entry.with(
-                          entry
-                              .made()
-                              .map(
-                                  old ->
-                                      isUnchanged(old, was)
-                                          ? old.with(
-                                              digest(
-                                                  PathThings.of(text.path(), text.after()),
-                                                  old.value().startsWith(Digests.SLOW)))
-                                          : old))));
+          .forEach((key, entry) ->
+              ledger.put(
+                  key,
+                  entry.with(
+                      entry
+                          .made()
+                          .map(old ->
+                              isUnchanged(old, was)
+                                  ? old.with(
+                                      digest(
+                                          PathThings.of(text.path(), text.after()),
+                                          old.value().startsWith(Digests.SLOW)))
+                                  : old))));
     }
   }
 }

@@ -68,10 +68,9 @@ public final class RecordUsers {
     List<AppliedCall> entries = stored.file().entries();
     return new Changers(
         entries.stream()
-            .filter(
-                entry ->
-                    entry.state() == AppliedCall.State.CHANGED
-                        || entry.state() == AppliedCall.State.BEGUN)
+            .filter(entry ->
+                entry.state() == AppliedCall.State.CHANGED
+                    || entry.state() == AppliedCall.State.BEGUN)
             .map(AppliedCall::by)
             .distinct()
             .toList(),

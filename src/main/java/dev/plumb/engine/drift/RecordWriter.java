@@ -117,9 +117,8 @@ final class RecordWriter {
       stored()
           .record()
           .latest(entry.digest())
-          .ifPresent(
-              old ->
-                  former.insert(0, RecordLog.call(old.state(), RecordLog.NOW, old.declaration())));
+          .ifPresent(old ->
+              former.insert(0, RecordLog.call(old.state(), RecordLog.NOW, old.declaration())));
       unwritten.add(() -> RecordLog.call(entry.state(), RecordLog.NOW, entry.declaration()));
       isOutdated = true;
     }
@@ -167,10 +166,9 @@ final class RecordWriter {
     String id = newBatch();
     reader.appending(id, snapshot(), ledger());
     StringBuilder lines = new StringBuilder();
-    begun.forEach(
-        each ->
-            lines.append(
-                RecordLog.call(AppliedCall.State.BEGUN, RecordLog.NOW, each.withFound(Map.of()))));
+    begun.forEach(each ->
+        lines.append(
+            RecordLog.call(AppliedCall.State.BEGUN, RecordLog.NOW, each.withFound(Map.of()))));
     List<Step> before = new ArrayList<>();
     if (ownBatch == null && snapshot().takeCompaction()) {
       // A shared ledger may come from an earlier reading, and lack what another run has added.

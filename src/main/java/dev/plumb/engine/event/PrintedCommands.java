@@ -37,12 +37,11 @@ public final class PrintedCommands {
   public static String without(String message, Predicate<String> isWrong, String reason) {
     return INDENTED
         .matcher(message)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    isCommand(found.group(1), found.group(2)) && isWrong.test(found.group(2))
-                        ? "%s: (no command is shown, because %s)".formatted(found.group(1), reason)
-                        : found.group()));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                isCommand(found.group(1), found.group(2)) && isWrong.test(found.group(2))
+                    ? "%s: (no command is shown, because %s)".formatted(found.group(1), reason)
+                    : found.group()));
   }
 
   private static boolean isCommand(String sentence, String line) {

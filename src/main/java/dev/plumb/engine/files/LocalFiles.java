@@ -242,12 +242,11 @@ public final class LocalFiles {
     return new FileTree(
         contents.tree().name(),
         contents.tree().entries().stream()
-            .map(
-                entry ->
-                    contents.encrypted().contains(entry.path())
-                            && entry instanceof FileTree.Entry.File(var path, var _, var mode)
-                        ? new FileTree.Entry.File(path, content(folder.resolve(path), place), mode)
-                        : entry)
+            .map(entry ->
+                contents.encrypted().contains(entry.path())
+                        && entry instanceof FileTree.Entry.File(var path, var _, var mode)
+                    ? new FileTree.Entry.File(path, content(folder.resolve(path), place), mode)
+                    : entry)
             .toList());
   }
 
@@ -305,10 +304,9 @@ public final class LocalFiles {
             String text = isDecoded ? TextDecoder.decode(bytes) : Bytes.of(bytes).text();
             Ciphertext.ofOtherProgram(text)
                 .filter(_ -> !text.startsWith("#!"))
-                .ifPresent(
-                    problem -> {
-                      throw new BadInputException("Encrypted file", place, found + " " + problem);
-                    });
+                .ifPresent(problem -> {
+                  throw new BadInputException("Encrypted file", place, found + " " + problem);
+                });
             int end = text.indexOf('\n');
             boolean crlf = end > 0 && text.charAt(end - 1) == '\r';
             return text.indexOf(0) >= 0 || (!crlf && !isDecoded)

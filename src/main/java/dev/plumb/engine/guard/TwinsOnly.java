@@ -32,10 +32,9 @@ public record TwinsOnly(Confinement confinement) implements Guard {
             : turn.session().isLocal() && call.hasReadOnlyModule() && call.module().hasInertProbe()
                 ? Optional.empty()
                 : turn.session().target().flatMap(confinement::obstacle);
-    return obstacle.map(
-        why ->
-            Outcome.of(Status.SKIPPED, true)
-                .withMessage("not run, because it " + why)
-                .because(ResultCause.Kind.LEFT_OUT));
+    return obstacle.map(why ->
+        Outcome.of(Status.SKIPPED, true)
+            .withMessage("not run, because it " + why)
+            .because(ResultCause.Kind.LEFT_OUT));
   }
 }

@@ -42,10 +42,8 @@ final class EqualHandlers {
       new EqualHandlers(handlers, host)
           .merge(
               handlers.stream()
-                  .filter(
-                      each ->
-                          !each.roleUses().isEmpty()
-                              && each.isIncludedOn(host.vars()).orElse(false))
+                  .filter(each ->
+                      !each.roleUses().isEmpty() && each.isIncludedOn(host.vars()).orElse(false))
                   .toList());
     }
   }

@@ -120,12 +120,11 @@ final class HandlerRecovery {
 
   void warnOfLostMarkers(HandlerHost host) {
     Map<String, String> unclaimed = host.handlers().unclaimed();
-    unclaimed.forEach(
-        (file, content) -> {
-          if (lacksName(file) || HandlerMarkers.hasUse(file)) {
-            owners.warnIfLost(file, content, instances.getFirst().play(), host.vars());
-          }
-        });
+    unclaimed.forEach((file, content) -> {
+      if (lacksName(file) || HandlerMarkers.hasUse(file)) {
+        owners.warnIfLost(file, content, instances.getFirst().play(), host.vars());
+      }
+    });
     unclaimed.clear();
   }
 
@@ -140,10 +139,9 @@ final class HandlerRecovery {
     if (lacksName(marker)) {
       List<TaskInstance> renamed =
           handlers.stream()
-              .filter(
-                  handler ->
-                      owners.hasActionOf(marker, handler, host.vars())
-                          && owners.isOfPlay(marker, handler))
+              .filter(handler ->
+                  owners.hasActionOf(marker, handler, host.vars())
+                      && owners.isOfPlay(marker, handler))
               // A later include may still bring the name.
               .filter(_ -> isComplete || !hasUse)
               .toList();
@@ -152,27 +150,25 @@ final class HandlerRecovery {
     String name = HandlerMarkers.name(marker);
     List<TaskInstance> alike =
         handlers.stream()
-            .filter(
-                handler ->
-                    HandlerMarkers.name(handler.task()).equals(name)
-                        && owners.isOfPlay(marker, handler))
+            .filter(handler ->
+                HandlerMarkers.name(handler.task()).equals(name)
+                    && owners.isOfPlay(marker, handler))
             .toList();
     List<TaskInstance> named =
         alike.stream().filter(handler -> owners.hasNameOf(marker, handler, host.vars())).toList();
     List<TaskInstance> possible = ofUse(marker, named.isEmpty() ? alike : named, host, isComplete);
     return possible.stream()
-        .filter(
-            handler ->
-                (allUses
-                        && named.isEmpty()
-                        && handler.task().name() instanceof Value.Text text
-                        && text.template())
-                    || !isShadowed(
-                        handler,
-                        possible.stream()
-                            .filter(each -> !hasUse || each.use().equals(handler.use()))
-                            .toList(),
-                        host))
+        .filter(handler ->
+            (allUses
+                    && named.isEmpty()
+                    && handler.task().name() instanceof Value.Text text
+                    && text.template())
+                || !isShadowed(
+                    handler,
+                    possible.stream()
+                        .filter(each -> !hasUse || each.use().equals(handler.use()))
+                        .toList(),
+                    host))
         .toList();
   }
 
@@ -225,13 +221,11 @@ final class HandlerRecovery {
               file -> done.computeIfAbsent(file.as(), _ -> new ArrayList<>()).add(file.name()));
     }
     if (!check) {
-      done.forEach(
-          (as, notes) -> {
-            host.session()
-                .executeBookkeeping(
-                    Cause.HANDLER_MARKERS, as, List.of(HandlerMarkers.remove(notes)));
-            host.session().discardPiggybacked(as);
-          });
+      done.forEach((as, notes) -> {
+        host.session()
+            .executeBookkeeping(Cause.HANDLER_MARKERS, as, List.of(HandlerMarkers.remove(notes)));
+        host.session().discardPiggybacked(as);
+      });
     } else {
       // They stay on the host, and must not notify the handlers again at the next flush.
       done.values().forEach(host.handlers()::addOwnMarkers);

@@ -84,10 +84,9 @@ public final class MarkerOwners {
         && (handler.isAddedDuringRun()
             || play.tasks().stream().anyMatch(task -> task.includesRole())
             || play.handlers().stream()
-                .anyMatch(
-                    other ->
-                        other.name().equals(handler.task().name())
-                            && !other.location().role().equals(handler.task().location().role())));
+                .anyMatch(other ->
+                    other.name().equals(handler.task().name())
+                        && !other.location().role().equals(handler.task().location().role())));
   }
 
   private List<String> traitsOf(Play play) {
@@ -158,9 +157,8 @@ public final class MarkerOwners {
   boolean isOfPlay(String marker, TaskInstance handler) {
     return checkout.isEmpty()
         || MarkerPlace.of(marker)
-            .map(
-                place ->
-                    isMostLike(place, handler.play(), playsWith(handler, !place.use().isEmpty())))
+            .map(place ->
+                isMostLike(place, handler.play(), playsWith(handler, !place.use().isEmpty())))
             .orElse(true);
   }
 

@@ -119,14 +119,11 @@ final class Namesakes {
                     .task()
                     .location()
                     .role()
-                    .filter(
-                        _ ->
-                            handlers.stream()
-                                .anyMatch(each -> isCalled(each) && role(each).equals(role(cause))))
-                    .map(
-                        role ->
-                            ", or name the role:\n    notify: \"%s : %s\""
-                                .formatted(role.name(), name))
+                    .filter(_ ->
+                        handlers.stream()
+                            .anyMatch(each -> isCalled(each) && role(each).equals(role(cause))))
+                    .map(role ->
+                        ", or name the role:\n    notify: \"%s : %s\"".formatted(role.name(), name))
                     .orElse(".")));
   }
 }

@@ -160,10 +160,9 @@ public final class Notification {
 
   private List<HostHandlers.MarkerFile> files(TaskInstance handler) {
     return markerOwner.stream()
-        .flatMap(
-            user ->
-                owners.files(host.vars().host(), List.of(marker(handler))).stream()
-                    .map(file -> new HostHandlers.MarkerFile(user, file)))
+        .flatMap(user ->
+            owners.files(host.vars().host(), List.of(marker(handler))).stream()
+                .map(file -> new HostHandlers.MarkerFile(user, file)))
         .toList();
   }
 

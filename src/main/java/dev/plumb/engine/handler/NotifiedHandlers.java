@@ -57,10 +57,8 @@ final class NotifiedHandlers {
     List<TaskInstance> matching =
         lastUses(
             handlers.stream()
-                .filter(
-                    each ->
-                        each.task().listen().contains(name)
-                            || each.isCalled(name, nameOf.apply(each)))
+                .filter(each ->
+                    each.task().listen().contains(name) || each.isCalled(name, nameOf.apply(each)))
                 .toList());
     List<TaskInstance> found = select(name, matching, nameOf);
     if (cause.isEmpty() || matching.size() == 1) {
@@ -71,20 +69,16 @@ final class NotifiedHandlers {
     passedOver.removeAll(new HashSet<>(found));
     return found.stream()
         // In a loop, a role listens only to its own item.
-        .filter(
-            each ->
-                ofItem.contains(each)
-                    || ofItem.stream().noneMatch(own -> own.task().isWrittenAt(each.task())))
-        .map(
-            handler -> {
-              TaskInstance own =
-                  ofOwnUse(
-                      ofOwnItem(handler, cause.get(), name, matching, nameOf),
-                      cause.get(),
-                      passedOver);
-              // Listeners that all run do not replace each other.
-              return found.contains(own) ? handler : own;
-            })
+        .filter(each ->
+            ofItem.contains(each)
+                || ofItem.stream().noneMatch(own -> own.task().isWrittenAt(each.task())))
+        .map(handler -> {
+          TaskInstance own =
+              ofOwnUse(
+                  ofOwnItem(handler, cause.get(), name, matching, nameOf), cause.get(), passedOver);
+          // Listeners that all run do not replace each other.
+          return found.contains(own) ? handler : own;
+        })
         .distinct()
         .toList();
   }
@@ -101,11 +95,10 @@ final class NotifiedHandlers {
         .map(include -> include.roleUses().size())
         .filter(outer -> handler.sharedUses(cause) <= outer)
         .map(outer -> matching.stream().filter(each -> each.sharedUses(cause) > outer).toList())
-        .flatMap(
-            own ->
-                select(name, own, nameOf).stream()
-                    .filter(each -> nameOf.apply(each).equals(nameOf.apply(handler)))
-                    .findFirst())
+        .flatMap(own ->
+            select(name, own, nameOf).stream()
+                .filter(each -> nameOf.apply(each).equals(nameOf.apply(handler)))
+                .findFirst())
         .orElse(handler);
   }
 
@@ -151,13 +144,12 @@ final class NotifiedHandlers {
       Task task = handler.task();
       if (task.listen().contains(topic)) {
         boolean isNamed = !("." + task.module()).endsWith("." + task.name());
-        listeners.removeIf(
-            earlier ->
-                AnsibleRule.LISTENERS_BY_ROLE.appliesTo(task.language())
-                    && AnsibleRule.LISTENERS_BY_ROLE.appliesTo(earlier.task().language())
-                    && !earlier.task().location().role().equals(task.location().role())
-                    && isNamed
-                    && nameOf.apply(earlier).equals(nameOf.apply(handler)));
+        listeners.removeIf(earlier ->
+            AnsibleRule.LISTENERS_BY_ROLE.appliesTo(task.language())
+                && AnsibleRule.LISTENERS_BY_ROLE.appliesTo(earlier.task().language())
+                && !earlier.task().location().role().equals(task.location().role())
+                && isNamed
+                && nameOf.apply(earlier).equals(nameOf.apply(handler)));
         listeners.add(handler);
       }
     }

@@ -161,9 +161,7 @@ public final class PlayHandlers {
     handlers.stream()
         .filter(each -> each.task().equals(handler))
         .findFirst()
-        .ifPresent(
-            each ->
-                host.handlers()
-                    .restore(each, as, owners.files(host.vars().host(), List.of(marker))));
+        .ifPresent(each ->
+            host.handlers().restore(each, as, owners.files(host.vars().host(), List.of(marker))));
   }
 }

@@ -145,9 +145,8 @@ public record Candidate(
   /** Returns whether it stays, but leaves the record. */
   public boolean isForgotten() {
     return reasons.stream()
-        .anyMatch(
-            reason ->
-                reason.rule() == KeepRule.FORGOTTEN || reason.rule() == KeepRule.HOME_OF_REMOVED);
+        .anyMatch(reason ->
+            reason.rule() == KeepRule.FORGOTTEN || reason.rule() == KeepRule.HOME_OF_REMOVED);
   }
 
   public boolean goes() {
@@ -162,9 +161,8 @@ public record Candidate(
   public boolean matches(Collection<String> patterns) {
     return Stream.of(now.name(), now.file(), entry.shownName())
         .flatMap(name -> Stream.of(name, kind() + " " + name))
-        .anyMatch(
-            name ->
-                !name.isEmpty() && patterns.stream().anyMatch(each -> Wildcards.match(each, name)));
+        .anyMatch(name ->
+            !name.isEmpty() && patterns.stream().anyMatch(each -> Wildcards.match(each, name)));
   }
 
   private String kind() {

@@ -112,12 +112,11 @@ public final class Coverage {
     footprint.resources().stream()
         .filter(use -> use.access() != ResourceUse.Access.REMOVES && !call.instance().isHandler())
         .map(ResourceUse::resource)
-        .forEach(
-            resource ->
-                (Dependencies.UNIT_STATES.contains(resource.kind())
-                        ? Dependencies.unitsNeededBy(resource.name())
-                        : List.of(resource.name()))
-                    .forEach(name -> users.put(resource.kind() + " " + name, task)));
+        .forEach(resource ->
+            (Dependencies.UNIT_STATES.contains(resource.kind())
+                    ? Dependencies.unitsNeededBy(resource.name())
+                    : List.of(resource.name()))
+                .forEach(name -> users.put(resource.kind() + " " + name, task)));
     found.replaced().ifPresent(thing -> things.add(thing.id()));
     for (Map.Entry<String, Thing> declared : found.declaredThings(footprint).entrySet()) {
       String id = declared.getKey();
@@ -210,12 +209,11 @@ public final class Coverage {
   public void listTreesAround(String directory) {
     for (String tree : treesAround(directory + "/").toList()) {
       List<TreeWriter> writers = trees.getOrDefault(tree, new ArrayList<>());
-      writers.removeIf(
-          writer -> {
-            Optional<List<String>> entries = writer.entries();
-            entries.orElse(List.of()).forEach(name -> addWritten(tree + name));
-            return entries.isPresent();
-          });
+      writers.removeIf(writer -> {
+        Optional<List<String>> entries = writer.entries();
+        entries.orElse(List.of()).forEach(name -> addWritten(tree + name));
+        return entries.isPresent();
+      });
       if (writers.isEmpty()) {
         trees.remove(tree);
         users.remove(tree);
@@ -232,13 +230,10 @@ public final class Coverage {
   /** Returns the doubt about an addition in a directory of which a task writes all. */
   Optional<KeepRule.Reason> treeOf(Addition addition) {
     return treesAround(addition.file())
-        .flatMap(
-            tree ->
-                trees.getOrDefault(tree, List.of()).stream()
-                    .map(
-                        each ->
-                            KeepRule.IN_WRITTEN_TREE.because(
-                                each.call().instance().task().name(), tree)))
+        .flatMap(tree ->
+            trees.getOrDefault(tree, List.of()).stream()
+                .map(each ->
+                    KeepRule.IN_WRITTEN_TREE.because(each.call().instance().task().name(), tree)))
         .findFirst();
   }
 

@@ -235,22 +235,20 @@ public final class HostSurvey {
                 .flatMap(file -> holdersOf(file.thing().id()))
                 .anyMatch(Held::isDeclaredElsewhere)
             || holders.stream()
-                .anyMatch(
-                    each ->
-                        each.isDeclaredElsewhere()
-                            || (each.is(Relation.OWN) && each.entry().made().isPresent()));
+                .anyMatch(each ->
+                    each.isDeclaredElsewhere()
+                        || (each.is(Relation.OWN) && each.entry().made().isPresent()));
     if (isWithinOther || isHeld || declares(addition) || isInRecordedPart(addition)) {
       return Optional.empty();
     }
     return Optional.of(
         Stream.concat(
                 holders.stream()
-                    .flatMap(
-                        each ->
-                            (each.is(Relation.OWN)
-                                    ? doubtOfAge(each)
-                                    : Optional.of(doubtOfHolder(each)))
-                                .stream()),
+                    .flatMap(each ->
+                        (each.is(Relation.OWN)
+                                ? doubtOfAge(each)
+                                : Optional.of(doubtOfHolder(each)))
+                            .stream()),
                 lostRuns())
             .toList());
   }
@@ -266,18 +264,16 @@ public final class HostSurvey {
             file ->
                 records.values().stream()
                     .flatMap(record -> record.ledger().madeWithin(file).stream().map(record::held))
-                    .anyMatch(
-                        each ->
-                            !coverage.things.contains(Ledger.thingOf(each.key()))
-                                && !each.is(Relation.OTHER_PLAYBOOK)
-                                && each.entry()
-                                    .made()
-                                    .filter(
-                                        part ->
-                                            part.isInFile()
-                                                && !part.kind().equals(Thing.LINE)
-                                                && !part.kind().equals(addition.thing().kind()))
-                                    .isPresent()));
+                    .anyMatch(each ->
+                        !coverage.things.contains(Ledger.thingOf(each.key()))
+                            && !each.is(Relation.OTHER_PLAYBOOK)
+                            && each.entry()
+                                .made()
+                                .filter(part ->
+                                    part.isInFile()
+                                        && !part.kind().equals(Thing.LINE)
+                                        && !part.kind().equals(addition.thing().kind()))
+                                .isPresent()));
   }
 
   /** A task that runs only sometimes, such as for a missing file, still declares what it names. */
@@ -333,18 +329,16 @@ public final class HostSurvey {
     if (leftover.isForeign()) {
       return leftover
           .addition()
-          .flatMap(
-              addition ->
-                  gaps.get().stream()
-                      .filter(each -> each.gap().cause() != UnreachedTasks.Cause.OTHER_PLAY)
-                      .filter(
-                          each ->
-                              each.names(addition)
-                                  || addition.ofTarget().filter(each::names).isPresent()
-                                  || each.mayList(addition)
-                                  || (each.gap().cause() != UnreachedTasks.Cause.SKIPPED
-                                      && each.mayName(addition)))
-                      .findFirst())
+          .flatMap(addition ->
+              gaps.get().stream()
+                  .filter(each -> each.gap().cause() != UnreachedTasks.Cause.OTHER_PLAY)
+                  .filter(each ->
+                      each.names(addition)
+                          || addition.ofTarget().filter(each::names).isPresent()
+                          || each.mayList(addition)
+                          || (each.gap().cause() != UnreachedTasks.Cause.SKIPPED
+                              && each.mayName(addition)))
+                  .findFirst())
           .map(each -> each.gap().reason())
           .or(() -> leftover.addition().flatMap(coverage::treeOf))
           .or(() -> coverage.use(leftover.now()));
@@ -357,11 +351,10 @@ public final class HostSurvey {
     }
     return coverage
         .use(leftover.now())
-        .or(
-            () ->
-                gaps.get().stream()
-                    .filter(gap -> isOfOtherPlaybook && gap.mayDeclare(leftover.entry(), false))
-                    .findFirst()
-                    .map(each -> each.gap().reason()));
+        .or(() ->
+            gaps.get().stream()
+                .filter(gap -> isOfOtherPlaybook && gap.mayDeclare(leftover.entry(), false))
+                .findFirst()
+                .map(each -> each.gap().reason()));
   }
 }

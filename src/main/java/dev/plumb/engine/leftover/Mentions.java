@@ -76,13 +76,12 @@ public final class Mentions {
     outputs.stream()
         .flatMap(String::lines)
         .filter(line -> line.contains(":/"))
-        .forEach(
-            line -> {
-              int colon = line.lastIndexOf(":/");
-              byFile
-                  .computeIfAbsent(line.substring(0, colon), _ -> new HashSet<>())
-                  .addAll(meant(line.substring(colon + 1)));
-            });
+        .forEach(line -> {
+          int colon = line.lastIndexOf(":/");
+          byFile
+              .computeIfAbsent(line.substring(0, colon), _ -> new HashSet<>())
+              .addAll(meant(line.substring(colon + 1)));
+        });
   }
 
   private Stream<String> directoriesAround(String path) {
@@ -107,15 +106,14 @@ public final class Mentions {
 
   /** Gives each leftover its mentions, and keeps those that other files name. */
   public void apply(List<Candidate> all) {
-    all.replaceAll(
-        each ->
-            each.mentioning(
-                each.now().isPath()
-                    ? byFile.getOrDefault(each.now().file(), Set.of())
-                    : PATH.matcher(each.now().name() + " " + each.now().value())
-                        .results()
-                        .flatMap(word -> meant(word.group()).stream())
-                        .collect(Collectors.toSet())));
+    all.replaceAll(each ->
+        each.mentioning(
+            each.now().isPath()
+                ? byFile.getOrDefault(each.now().file(), Set.of())
+                : PATH.matcher(each.now().name() + " " + each.now().value())
+                    .results()
+                    .flatMap(word -> meant(word.group()).stream())
+                    .collect(Collectors.toSet())));
     // What a leftover line or job names is not named by the rest of its file. A crontab has no
     // path.
     Set<List<String>> ofParts =
@@ -124,19 +122,15 @@ public final class Mentions {
             .flatMap(each -> each.mentions().stream().map(path -> List.of(each.now().file(), path)))
             .collect(Collectors.toSet());
     Map<String, String> namers = new HashMap<>();
-    byFile.forEach(
-        (file, paths) ->
-            paths.stream()
-                .filter(
-                    path ->
-                        !leftovers.contains(file)
-                            && !ofParts.contains(
-                                List.of(file.startsWith("/var/spool/") ? "" : file, path)))
-                .forEach(path -> namers.putIfAbsent(path, file)));
-    all.replaceAll(
-        each ->
-            each.now().isPath() && namers.containsKey(each.now().file())
-                ? each.keptBy(KeepRule.NAMED_IN_FILE, namers.get(each.now().file()))
-                : each);
+    byFile.forEach((file, paths) ->
+        paths.stream()
+            .filter(path ->
+                !leftovers.contains(file)
+                    && !ofParts.contains(List.of(file.startsWith("/var/spool/") ? "" : file, path)))
+            .forEach(path -> namers.putIfAbsent(path, file)));
+    all.replaceAll(each ->
+        each.now().isPath() && namers.containsKey(each.now().file())
+            ? each.keptBy(KeepRule.NAMED_IN_FILE, namers.get(each.now().file()))
+            : each);
   }
 }

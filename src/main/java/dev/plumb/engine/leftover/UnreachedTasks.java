@@ -155,14 +155,13 @@ public final class UnreachedTasks {
       Set<String> texts = new HashSet<>();
       List<Value> open = new ArrayList<>();
       task.args()
-          .forEachScalar(
-              each -> {
-                Optional<Value> rendered = render.apply(each);
-                rendered.orElse(each).forEachScalar(part -> texts.add(part.toString()));
-                if (rendered.isEmpty()) {
-                  open.add(each);
-                }
-              });
+          .forEachScalar(each -> {
+            Optional<Value> rendered = render.apply(each);
+            rendered.orElse(each).forEachScalar(part -> texts.add(part.toString()));
+            if (rendered.isEmpty()) {
+              open.add(each);
+            }
+          });
       Stream<Value> paths =
           Stream.of(task.args())
               .filter(args -> args.toString().matches("(?s)(.* )?(dest|path)=.*"));
@@ -184,13 +183,12 @@ public final class UnreachedTasks {
               .toList(),
           paths
               .filter(each -> render.apply(each).isEmpty())
-              .map(
-                  each ->
-                      new OpenPath(
-                          task.language()
-                              .beforeTemplate(
-                                  each.toString().replaceFirst("(?s).*\\b(dest|path)=", "")),
-                          OpenPath.endOf(each.toString())))
+              .map(each ->
+                  new OpenPath(
+                      task.language()
+                          .beforeTemplate(
+                              each.toString().replaceFirst("(?s).*\\b(dest|path)=", "")),
+                      OpenPath.endOf(each.toString())))
               .toList(),
           !open.isEmpty());
     }
@@ -206,11 +204,10 @@ public final class UnreachedTasks {
     private boolean writesWhole() {
       Value args = gap.instance().task().args();
       return Stream.of("src", "content", "url")
-          .anyMatch(
-              name ->
-                  args instanceof Value.Entries entries
-                      ? entries.get(name).isPresent()
-                      : texts.contains(name));
+          .anyMatch(name ->
+              args instanceof Value.Entries entries
+                  ? entries.get(name).isPresent()
+                  : texts.contains(name));
     }
 
     /** Returns whether its arguments name something in an exclusive place. */
@@ -230,10 +227,8 @@ public final class UnreachedTasks {
       if (thing.module().equals(Resource.USER)) {
         return hasModuleOf(addition)
             && thing.address().stream()
-                .allMatch(
-                    name ->
-                        texts.stream()
-                            .anyMatch(text -> List.of(text.split("[, ]+")).contains(name)));
+                .allMatch(name ->
+                    texts.stream().anyMatch(text -> List.of(text.split("[, ]+")).contains(name)));
       }
       boolean hasFile = texts.contains(addition.source());
       return (hasFile && writesWhole())
@@ -262,16 +257,14 @@ public final class UnreachedTasks {
           gap.instance().potential().includes()
               || (gap.item().isEmpty() && gap.instance().task().loop().isPresent());
       return entry.uses().stream()
-          .filter(
-              use ->
-                  !Collections.disjoint(use.keys(), keys)
-                      || !Collections.disjoint(use.includes(), keys))
-          .anyMatch(
-              use ->
-                  items.isEmpty()
-                      || items.containsAll(use.marks())
-                      || (hasMoreItems
-                          && (gap.item().isEmpty() || !Collections.disjoint(items, use.marks()))));
+          .filter(use ->
+              !Collections.disjoint(use.keys(), keys)
+                  || !Collections.disjoint(use.includes(), keys))
+          .anyMatch(use ->
+              items.isEmpty()
+                  || items.containsAll(use.marks())
+                  || (hasMoreItems
+                      && (gap.item().isEmpty() || !Collections.disjoint(items, use.marks()))));
     }
 
     /**

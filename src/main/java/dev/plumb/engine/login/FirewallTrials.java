@@ -26,17 +26,17 @@ final class FirewallTrials {
 
   private static final String START =
       """
-    # watch the firewall
-    (umask 077 && cat >"/run/$2") || exit
-    setsid /bin/sh -c "$1" plumb-firewall "$2" "$3" "$4" </dev/null >/dev/null 2>&1 &
-    """;
+      # watch the firewall
+      (umask 077 && cat >"/run/$2") || exit
+      setsid /bin/sh -c "$1" plumb-firewall "$2" "$3" "$4" </dev/null >/dev/null 2>&1 &
+      """;
 
   private static final String END =
       """
-    # stop watching the firewall
-    rm -f "/run/$1"
-    [ ! -e "/var/lib/plumb/$1" ] || { rm "/var/lib/plumb/$1"; exit 1; }
-    """;
+      # stop watching the firewall
+      rm -f "/run/$1"
+      [ ! -e "/var/lib/plumb/$1" ] || { rm "/var/lib/plumb/$1"; exit 1; }
+      """;
 
   private static final ShellScript WATCH =
       ShellScript.of(FirewallTrials.class, "firewall-watch.sh");

@@ -162,14 +162,10 @@ final class LoginAttempts {
             .map(Map.Entry::getValue)
             .toList();
     return open.loginKey()
-        .filter(
-            key ->
-                !key.isEmpty()
-                    && !own.isEmpty()
-                    && own.stream().noneMatch(keys -> keys.contains(key)))
-        .map(
-            _ ->
-                "The control machine cannot use the key of the first login any more. It may have left the ssh-agent, or have expired. Make it available, and try a login.");
+        .filter(key ->
+            !key.isEmpty() && !own.isEmpty() && own.stream().noneMatch(keys -> keys.contains(key)))
+        .map(_ ->
+            "The control machine cannot use the key of the first login any more. It may have left the ssh-agent, or have expired. Make it available, and try a login.");
   }
 
   boolean areRejected(List<PossibleLogin> logins) {
@@ -187,10 +183,9 @@ final class LoginAttempts {
 
   boolean haveFailed(Target at, String summary) {
     return failures.entrySet().stream()
-        .anyMatch(
-            each ->
-                each.getKey().target().address().equals(at.address())
-                    && each.getValue().equals(summary));
+        .anyMatch(each ->
+            each.getKey().target().address().equals(at.address())
+                && each.getValue().equals(summary));
   }
 
   boolean hasFailedToBecome(PossibleLogin login) {

@@ -88,11 +88,10 @@ public final class LoginFiles {
     List<String> words =
         words(step, Stream.concat(ACCOUNT_PARTS.stream(), rules.stream()).toList());
     return words.stream()
-        .anyMatch(
-            word ->
-                ANY_ACCOUNT.matcher(word).find()
-                    || rules.stream().anyMatch(word::contains)
-                    || (NAMED_ACCOUNT.matcher(word).find() && namesLogin(step, words, target)));
+        .anyMatch(word ->
+            ANY_ACCOUNT.matcher(word).find()
+                || rules.stream().anyMatch(word::contains)
+                || (NAMED_ACCOUNT.matcher(word).find() && namesLogin(step, words, target)));
   }
 
   /** Only ssh may know the name of the user. */

@@ -193,10 +193,9 @@ public final class LoginGuard {
   public synchronized void noteKeys(ModuleCall<?, ?> call) {
     Footprint footprint = call.footprint();
     if (footprint.resources().stream()
-            .anyMatch(
-                use ->
-                    use.resource().kind().equals("authorized key")
-                        && use.access() == ResourceUse.Access.KEEPS)
+            .anyMatch(use ->
+                use.resource().kind().equals("authorized key")
+                    && use.access() == ResourceUse.Access.KEEPS)
         || footprint.paths().stream()
             .anyMatch(use -> use.path().value().endsWith("/authorized_keys"))) {
       footprint.resources().stream()
@@ -306,11 +305,9 @@ public final class LoginGuard {
         .filter(saved -> !hasOtherLogin && !saved.hasOwnLogin())
         .map(saved -> declared(sessions, saved))
         .filter(next -> !next.equals(backup.orElseThrow().login()))
-        .flatMap(
-            next ->
-                new LoginAttempts(sessions)
-                    .first(
-                        List.of(next), backup.orElseThrow().session(), backup.orElseThrow().root()))
+        .flatMap(next ->
+            new LoginAttempts(sessions)
+                .first(List.of(next), backup.orElseThrow().session(), backup.orElseThrow().root()))
         .isPresent();
   }
 
@@ -324,15 +321,14 @@ public final class LoginGuard {
     }
     backup
         .filter(saved -> !saved.user().equals("root") && !saved.hasOwnLogin())
-        .ifPresent(
-            saved -> {
-              LoginAttempts attempts = new LoginAttempts(sessions);
-              if (saved.now().filter(saved.files()::isSameAs).isEmpty()
-                  && attempts.lacksRoot(saved.login())) {
-                logIn(sessions, attempts, warning -> earlyWarning = Optional.of(warning))
-                    .ifPresent(refusal -> earlyRefusal = Optional.of(refusal));
-              }
-            });
+        .ifPresent(saved -> {
+          LoginAttempts attempts = new LoginAttempts(sessions);
+          if (saved.now().filter(saved.files()::isSameAs).isEmpty()
+              && attempts.lacksRoot(saved.login())) {
+            logIn(sessions, attempts, warning -> earlyWarning = Optional.of(warning))
+                .ifPresent(refusal -> earlyRefusal = Optional.of(refusal));
+          }
+        });
   }
 
   /** Records the session of the following tasks. */
@@ -489,23 +485,21 @@ public final class LoginGuard {
   private static Optional<Diagnostic> unusedPort(
       Backup saved, SshdSettings sshd, PossibleLogin working) {
     return sshd.newPort()
-        .filter(
-            port ->
-                sshd.hasSocket()
-                    && port != 22
-                    && !working.target().login().port().equals(sshd.newPort()))
-        .map(
-            port ->
-                Diagnostic.warning(
-                    "Port of sshd not changed",
-                    saved.task().task().location().place(),
-                    """
-                    On %s, the settings of sshd have port %d, but ssh.socket listens in its place, and still on port %s. \
-                    On Ubuntu, the port would change with the next boot, untested. To change it now, add the handler:
-                        systemd: {name: ssh.socket, state: restarted, daemon_reload: true}
-                    On Debian, also set ListenStream in a drop-in of that unit.\
-                    """
-                        .formatted(working.target().host(), port, sshd.port())));
+        .filter(port ->
+            sshd.hasSocket()
+                && port != 22
+                && !working.target().login().port().equals(sshd.newPort()))
+        .map(port ->
+            Diagnostic.warning(
+                "Port of sshd not changed",
+                saved.task().task().location().place(),
+                """
+                On %s, the settings of sshd have port %d, but ssh.socket listens in its place, and still on port %s. \
+                On Ubuntu, the port would change with the next boot, untested. To change it now, add the handler:
+                    systemd: {name: ssh.socket, state: restarted, daemon_reload: true}
+                On Debian, also set ListenStream in a drop-in of that unit.\
+                """
+                    .formatted(working.target().host(), port, sshd.port())));
   }
 
   /** Whoever replaces a password knows the new one, so that the host can still be managed. */
@@ -522,18 +516,16 @@ public final class LoginGuard {
     return saved
         .now()
         .filter(now -> isOfBecome || now.hasFilesOf(before))
-        .filter(
-            now ->
-                now.hasNewPassword(saved.user(), before)
-                    ? become.method() != BecomeOptions.Method.SU || !now.locks("root", before)
-                    : isOfBecome
-                        && now.hasNewPassword("root", before)
-                        && !now.locks(saved.user(), before))
-        .filter(
-            now ->
-                become.method() == BecomeOptions.Method.SUDO
-                    ? !sshd(saved, Set.of(saved.user())).administrators().isEmpty()
-                    : now.keepsAccountOf(before))
+        .filter(now ->
+            now.hasNewPassword(saved.user(), before)
+                ? become.method() != BecomeOptions.Method.SU || !now.locks("root", before)
+                : isOfBecome
+                    && now.hasNewPassword("root", before)
+                    && !now.locks(saved.user(), before))
+        .filter(now ->
+            become.method() == BecomeOptions.Method.SUDO
+                ? !sshd(saved, Set.of(saved.user())).administrators().isEmpty()
+                : now.keepsAccountOf(before))
         .isPresent();
   }
 

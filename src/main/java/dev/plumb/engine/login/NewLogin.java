@@ -87,10 +87,9 @@ public final class NewLogin {
     mayShutDown |=
         task.has(ModuleTrait.TAKES_COMMAND_LINE)
             && steps.stream()
-                .anyMatch(
-                    step ->
-                        step instanceof Step.Run(Command command)
-                            && command.words().stream().anyMatch(SHUTDOWN.asPredicate()));
+                .anyMatch(step ->
+                    step instanceof Step.Run(Command command)
+                        && command.words().stream().anyMatch(SHUTDOWN.asPredicate()));
     isDue |= !task.neverChanges();
     isWaived |= task.inherited().options().allowLockout();
     // One login need not be able to become the user of another.

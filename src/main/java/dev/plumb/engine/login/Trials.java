@@ -57,9 +57,8 @@ final class Trials {
     }
     List<Command> commands =
         steps.stream()
-            .flatMap(
-                step ->
-                    step instanceof Step.Run(Command command) ? Stream.of(command) : Stream.of())
+            .flatMap(step ->
+                step instanceof Step.Run(Command command) ? Stream.of(command) : Stream.of())
             .toList();
     List<String> paths =
         commands.stream()

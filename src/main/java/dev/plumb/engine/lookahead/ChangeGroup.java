@@ -173,13 +173,12 @@ public final class ChangeGroup {
     return accepts(instance)
         && !(entersRole && !instance.task().notifies().isEmpty())
         && items.stream()
-            .allMatch(
-                item ->
-                    switch (item) {
-                      case PreparedTask.Item.Skipped _ -> true;
-                      case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> add(call);
-                      case PreparedTask.Item.Deferred _, PreparedTask.Item.Invalid _ -> false;
-                    });
+            .allMatch(item ->
+                switch (item) {
+                  case PreparedTask.Item.Skipped _ -> true;
+                  case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> add(call);
+                  case PreparedTask.Item.Deferred _, PreparedTask.Item.Invalid _ -> false;
+                });
   }
 
   /** Returns whether later changes may be added as well. */
@@ -235,10 +234,9 @@ public final class ChangeGroup {
     return call.module() instanceof TaskModule<S, T> module
         && forecast
             .state(call, module, change.state())
-            .filter(
-                later ->
-                    later.equals(change.state())
-                        || module.plan(call.spec(), later) instanceof Plan.InSync<T>)
+            .filter(later ->
+                later.equals(change.state())
+                    || module.plan(call.spec(), later) instanceof Plan.InSync<T>)
             .isPresent();
   }
 

@@ -129,40 +129,39 @@ public record Lookahead(
     if (current.task().inherited().options().delegateTo().isPresent()) {
       return calls;
     }
-    visit(
-        (next, items) -> {
-          // A change over another connection does not invalidate the probes of this one.
-          if (ConnectionVars.leadElsewhere(next.task())) {
+    visit((next, items) -> {
+      // A change over another connection does not invalidate the probes of this one.
+      if (ConnectionVars.leadElsewhere(next.task())) {
+        return false;
+      }
+      for (PreparedTask.Item item : items) {
+        if (calls.size() >= most) {
+          return false;
+        }
+        if (item instanceof PreparedTask.Item.Deferred deferred) {
+          // It may turn out in sync, so the search continues after it.
+          session.meter().deferred(next, deferred.reason());
+        }
+        if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
+          if ((!throughActions && (call.actsWithoutProbing() || call.query().waitsForTurn()))
+              || !users.test(call.runAs())) {
             return false;
           }
-          for (PreparedTask.Item item : items) {
-            if (calls.size() >= most) {
-              return false;
-            }
-            if (item instanceof PreparedTask.Item.Deferred deferred) {
-              // It may turn out in sync, so the search continues after it.
-              session.meter().deferred(next, deferred.reason());
-            }
-            if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-              if ((!throughActions && (call.actsWithoutProbing() || call.query().waitsForTurn()))
-                  || !users.test(call.runAs())) {
-                return false;
-              }
-              // Calls on other machines are probed when they run.
-              if (call.delegate().isEmpty()
-                  && !call.query().waitsForTurn()
-                  && call.hasQuestions()
-                  && !isCached.test(call)) {
-                calls.add(call);
-              }
-            }
+          // Calls on other machines are probed when they run.
+          if (call.delegate().isEmpty()
+              && !call.query().waitsForTurn()
+              && call.hasQuestions()
+              && !isCached.test(call)) {
+            calls.add(call);
           }
-          probable.apply(next, items).stream()
-              .filter(isCached.negate())
-              .limit((long) most - calls.size())
-              .forEach(calls::add);
-          return true;
-        });
+        }
+      }
+      probable.apply(next, items).stream()
+          .filter(isCached.negate())
+          .limit((long) most - calls.size())
+          .forEach(calls::add);
+      return true;
+    });
     return calls;
   }
 

@@ -118,10 +118,9 @@ final class Speculation {
   private <S extends Record, T> Optional<Value> result(ModuleCall<S, T> call) {
     return call.module() instanceof TaskModule<S, T> module
         ? stateInSync(call, module)
-            .map(
-                state ->
-                    unchanged(module.result(call.spec(), state, List.of()))
-                        .overriddenBy(Value.map(call.loopVars())))
+            .map(state ->
+                unchanged(module.result(call.spec(), state, List.of()))
+                    .overriddenBy(Value.map(call.loopVars())))
         : Optional.empty();
   }
 

@@ -299,10 +299,9 @@ public final class Impact {
   /** Returns whether the probe found a regular file in place of the directory of a path. */
   boolean isBelowFile(PathUse use) {
     return before.paths().entrySet().stream()
-        .anyMatch(
-            found ->
-                found.getValue().type() == Findings.Type.FILE
-                    && use.path().value().startsWith(found.getKey().value() + "/"));
+        .anyMatch(found ->
+            found.getValue().type() == Findings.Type.FILE
+                && use.path().value().startsWith(found.getKey().value() + "/"));
   }
 
   /** Returns the identity of the file that the probe found. */

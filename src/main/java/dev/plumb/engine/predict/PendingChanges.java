@@ -138,12 +138,11 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   @Override
   public synchronized boolean mayChangeContent(RemotePath path) {
     return related(path.value(), true).stream()
-            .anyMatch(
-                changed ->
-                    changed.getKey().length() < path.value().length()
-                        ? changed.getValue().containsKey(Aspect.FILES_BELOW)
-                        : changed.getValue().keySet().stream()
-                            .anyMatch(aspect -> aspect != Aspect.PERMISSIONS))
+            .anyMatch(changed ->
+                changed.getKey().length() < path.value().length()
+                    ? changed.getValue().containsKey(Aspect.FILES_BELOW)
+                    : changed.getValue().keySet().stream()
+                        .anyMatch(aspect -> aspect != Aspect.PERMISSIONS))
         || findUnplanned(Footprint.NONE.readsTree(path)).isPresent();
   }
 
@@ -157,11 +156,10 @@ public final class PendingChanges implements ShowsVersions.Earlier {
     return programs.contains(program)
         || !opaque.isEmpty()
         || paths.entrySet().stream()
-            .anyMatch(
-                each ->
-                    each.getKey().endsWith("/" + program)
-                        || (each.getValue().containsKey(Aspect.FILES_BELOW)
-                            && each.getKey().matches("/(usr(/local)?(/s?bin)?|s?bin)?")));
+            .anyMatch(each ->
+                each.getKey().endsWith("/" + program)
+                    || (each.getValue().containsKey(Aspect.FILES_BELOW)
+                        && each.getKey().matches("/(usr(/local)?(/s?bin)?|s?bin)?")));
   }
 
   /** Returns the housekeeping that earlier tasks would do. */
@@ -214,28 +212,23 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   /** Returns the pending change of the settings of a program that a query runs. */
   public synchronized Optional<Dependency> findForProgram(List<String> words) {
     return ProgramSettings.programs(words)
-        .flatMap(
-            program ->
-                below(paths, "/etc").keySet().stream()
-                    .filter(path -> ProgramSettings.belongsTo(path, program)))
+        .flatMap(program ->
+            below(paths, "/etc").keySet().stream()
+                .filter(path -> ProgramSettings.belongsTo(path, program)))
         .findFirst()
         .flatMap(this::findForPath);
   }
 
   private Optional<Dependency> findForPath(String path) {
     return related(path, true).stream()
-        .flatMap(
-            changed ->
-                changed.getValue().entrySet().stream()
-                    .filter(
-                        change ->
-                            changed.getKey().length() >= path.length()
-                                || change.getKey() == Aspect.FILES_BELOW)
-                    .map(
-                        change ->
-                            new Dependency(
-                                change.getValue(),
-                                change.getKey().verb() + " " + changed.getKey())))
+        .flatMap(changed ->
+            changed.getValue().entrySet().stream()
+                .filter(change ->
+                    changed.getKey().length() >= path.length()
+                        || change.getKey() == Aspect.FILES_BELOW)
+                .map(change ->
+                    new Dependency(
+                        change.getValue(), change.getKey().verb() + " " + changed.getKey())))
         .findFirst()
         .or(() -> unplanned.find(unplanned.withNamesBelow(path)));
   }
@@ -272,12 +265,11 @@ public final class PendingChanges implements ShowsVersions.Earlier {
     }
     impact
         .changedPaths()
-        .forEach(
-            (path, aspects) -> {
-              // The probe did not find what is behind a link that does not exist yet.
-              linkTargets(path).forEach(target -> add(target, Aspect.OF_ONE_PATH, impact));
-              add(path, aspects, impact);
-            });
+        .forEach((path, aspects) -> {
+          // The probe did not find what is behind a link that does not exist yet.
+          linkTargets(path).forEach(target -> add(target, Aspect.OF_ONE_PATH, impact));
+          add(path, aspects, impact);
+        });
     for (PathUse use : impact.footprint().paths()) {
       use.linkTarget().ifPresent(target -> links.put(use.path(), target));
       if (impact.takesAway(use)) {
@@ -302,17 +294,16 @@ public final class PendingChanges implements ShowsVersions.Earlier {
    */
   public synchronized void addUnknown(Impact possible, Optional<Impact> likely, boolean isReached) {
     add(possible, false);
-    likely.ifPresent(
-        impact -> {
-          addFile(impact);
-          addProvided(impact);
-          addCommands(impact);
-          for (FileText text : impact.texts()) {
-            if (isReached && impact.writesWhole(text.path())) {
-              texts.put(text.path(), text.after());
-            }
-          }
-        });
+    likely.ifPresent(impact -> {
+      addFile(impact);
+      addProvided(impact);
+      addCommands(impact);
+      for (FileText text : impact.texts()) {
+        if (isReached && impact.writesWhole(text.path())) {
+          texts.put(text.path(), text.after());
+        }
+      }
+    });
   }
 
   private void addCommands(Impact impact) {
@@ -335,11 +326,10 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   private void addFile(Impact impact) {
     impact
         .file()
-        .ifPresent(
-            file ->
-                byFile
-                    .computeIfAbsent(file, _ -> new LinkedHashMap<>())
-                    .put(impact.probedPaths(), impact.task()));
+        .ifPresent(file ->
+            byFile
+                .computeIfAbsent(file, _ -> new LinkedHashMap<>())
+                .put(impact.probedPaths(), impact.task()));
   }
 
   /** Returns an earlier task that reaches the same file by another path. */
@@ -355,20 +345,17 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   private void addProvided(Impact impact) {
     impact
         .provided()
-        .forEach(
-            (path, isDirectory) ->
-                provided.put(
-                    path.value(), new Provided(impact.task(), isDirectory, providedCount++)));
+        .forEach((path, isDirectory) ->
+            provided.put(path.value(), new Provided(impact.task(), isDirectory, providedCount++)));
   }
 
   /** Returns the earlier task after which a path certainly exists. */
   synchronized Optional<Dependency> provider(RemotePath path, boolean asDirectory) {
     return Optional.ofNullable(provided.get(path.value()))
         .filter(entry -> entry.isDirectory() || !asDirectory)
-        .or(
-            () ->
-                below(provided, path.value()).values().stream()
-                    .min(Comparator.comparingInt(Provided::order)))
+        .or(() ->
+            below(provided, path.value()).values().stream()
+                .min(Comparator.comparingInt(Provided::order)))
         .map(entry -> new Dependency(entry.task(), "creates " + path));
   }
 
@@ -385,11 +372,10 @@ public final class PendingChanges implements ShowsVersions.Earlier {
   synchronized Optional<Dependency> possibleProvider(Resource resource) {
     return resources
         .possibleProvider(resource)
-        .or(
-            () ->
-                resource.kind().equals(Resource.PACKAGE)
-                    ? resources.packages().find("what is missing", resource.name())
-                    : resources.installer(resource));
+        .or(() ->
+            resource.kind().equals(Resource.PACKAGE)
+                ? resources.packages().find("what is missing", resource.name())
+                : resources.installer(resource));
   }
 
   /** Returns the earlier task that most likely provides what a blocked task lacks. */
@@ -435,27 +421,23 @@ public final class PendingChanges implements ShowsVersions.Earlier {
         .filter(each -> !each.isGuess())
         .findFirst()
         .or(() -> findByTitle(footprint, others))
-        .or(
-            () ->
-                others.reversed().stream()
-                    .findFirst()
-                    .map(task -> new Dependency(task, "may make it", others.size() > 1)));
+        .or(() ->
+            others.reversed().stream()
+                .findFirst()
+                .map(task -> new Dependency(task, "may make it", others.size() > 1)));
   }
 
   /** "Install docker" is the likely origin of the group docker. */
   private static Optional<Dependency> findByTitle(Footprint footprint, List<TaskInstance> tasks) {
     Set<String> needed =
         footprint.resources().stream()
-            .map(
-                use ->
-                    use.resource().name().toLowerCase(Locale.ROOT).replaceFirst("\\.service$", ""))
+            .map(use ->
+                use.resource().name().toLowerCase(Locale.ROOT).replaceFirst("\\.service$", ""))
             .collect(Collectors.toSet());
     return tasks.reversed().stream()
-        .filter(
-            each ->
-                UnplannedTasks.words(
-                        List.of(each.task().name().toString().toLowerCase(Locale.ROOT)))
-                    .anyMatch(needed::contains))
+        .filter(each ->
+            UnplannedTasks.words(List.of(each.task().name().toString().toLowerCase(Locale.ROOT)))
+                .anyMatch(needed::contains))
         .findFirst()
         .map(task -> new Dependency(task, "may make it"));
   }
@@ -467,10 +449,9 @@ public final class PendingChanges implements ShowsVersions.Earlier {
       Optional<Dependency> found =
           related(path, use.changes() || use.tree()).stream()
               .filter(changed -> removed.contains(changed.getKey()))
-              .flatMap(
-                  changed ->
-                      Stream.ofNullable(changed.getValue().get(Aspect.EXISTENCE))
-                          .map(task -> new Dependency(task, "removes " + changed.getKey())))
+              .flatMap(changed ->
+                  Stream.ofNullable(changed.getValue().get(Aspect.EXISTENCE))
+                      .map(task -> new Dependency(task, "removes " + changed.getKey())))
               .findFirst()
               .or(() -> unplanned.findAround(path, use.changes() || use.tree()))
               .or(() -> resources.remover(use.path(), false));
@@ -594,16 +575,14 @@ public final class PendingChanges implements ShowsVersions.Earlier {
           impact.foundNothing(use) || (readsBelow && use.access() == PathUse.Access.READS);
       Optional<Dependency> found =
           find(use, onPendingContent, readsBelow, Set.of())
-              .or(
-                  () ->
-                      resources
-                          .installer(use.path())
-                          .filter(_ -> mayBeBrought && !impact.isBelowFile(use)))
-              .or(
-                  () ->
-                      resources
-                          .remover(use.path(), use.access() == PathUse.Access.READS)
-                          .filter(_ -> !impact.foundNothing(use) && mayBeOfPackage(use)));
+              .or(() ->
+                  resources
+                      .installer(use.path())
+                      .filter(_ -> mayBeBrought && !impact.isBelowFile(use)))
+              .or(() ->
+                  resources
+                      .remover(use.path(), use.access() == PathUse.Access.READS)
+                      .filter(_ -> !impact.foundNothing(use) && mayBeOfPackage(use)));
       if (found.isPresent()) {
         return found;
       }
@@ -633,10 +612,9 @@ public final class PendingChanges implements ShowsVersions.Earlier {
     }
     for (PathUse use : uses) {
       if (provider(use.path(), false)
-          .filter(
-              provider ->
-                  use.access() == PathUse.Access.NEEDS
-                      || (use.access() == PathUse.Access.READS && assumed.contains(provider)))
+          .filter(provider ->
+              use.access() == PathUse.Access.NEEDS
+                  || (use.access() == PathUse.Access.READS && assumed.contains(provider)))
           .isPresent()) {
         continue;
       }
@@ -649,9 +627,8 @@ public final class PendingChanges implements ShowsVersions.Earlier {
                   onPendingContent,
                   impact.createsDirectory(use) || impact.readsBelow(use),
                   needsMore ? emptyDirectories : Set.of())
-              .or(
-                  () ->
-                      resources.installer(use.path()).filter(_ -> mayComeWithPackage(impact, use)));
+              .or(() ->
+                  resources.installer(use.path()).filter(_ -> mayComeWithPackage(impact, use)));
       if (found.isPresent()) {
         return found;
       }
@@ -814,10 +791,9 @@ public final class PendingChanges implements ShowsVersions.Earlier {
     Map<String, Map<Aspect, TaskInstance>> changed = below(paths, directory.value());
     if (changed.isEmpty()
         || related(directory.value(), false).stream()
-            .anyMatch(
-                above ->
-                    removed.contains(above.getKey())
-                        || above.getValue().containsKey(Aspect.FILES_BELOW))) {
+            .anyMatch(above ->
+                removed.contains(above.getKey())
+                    || above.getValue().containsKey(Aspect.FILES_BELOW))) {
       return Optional.empty();
     }
     SortedMap<String, Bytes> files = new TreeMap<>(found);

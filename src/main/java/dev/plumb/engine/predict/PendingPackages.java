@@ -103,10 +103,7 @@ final class PendingPackages {
         .filter(each -> each.resembles(names))
         .findFirst()
         .map(each -> new Dependency(each.task, change))
-        .or(
-            () ->
-                possible.stream()
-                    .findFirst()
-                    .map(each -> new Dependency(each.task, change, !isOne)));
+        .or(() ->
+            possible.stream().findFirst().map(each -> new Dependency(each.task, change, !isOne)));
   }
 }

@@ -96,9 +96,8 @@ final class PendingResources {
    */
   Optional<Dependency> remover(RemotePath path, boolean ofAnyName) {
     return removedPackages.reversed().stream()
-        .filter(
-            each ->
-                ofAnyName || PendingPackages.resembles(each.use().resource().name(), path.value()))
+        .filter(each ->
+            ofAnyName || PendingPackages.resembles(each.use().resource().name(), path.value()))
         .findFirst()
         .map(each -> new Dependency(each.task(), "removes packages, which may have " + path));
   }
@@ -112,20 +111,18 @@ final class PendingResources {
     if (use.reads() && resource.equals(all)) {
       return Optional.ofNullable(byKind.get(resource.kind()))
           .map(Pending::dependency)
-          .or(
-              () ->
-                  BROUGHT_BY_PACKAGES.contains(resource.kind())
-                      ? installer(resource)
-                      : Optional.empty());
+          .or(() ->
+              BROUGHT_BY_PACKAGES.contains(resource.kind())
+                  ? installer(resource)
+                  : Optional.empty());
     }
     return possibleProvider(resource)
         .filter(_ -> use.reads())
-        .or(
-            () ->
-                latest(all)
-                    .filter(last -> last.use().access() == ResourceUse.Access.AFFECTS)
-                    .filter(_ -> use.access() != ResourceUse.Access.AFFECTS)
-                    .map(Pending::dependency));
+        .or(() ->
+            latest(all)
+                .filter(last -> last.use().access() == ResourceUse.Access.AFFECTS)
+                .filter(_ -> use.access() != ResourceUse.Access.AFFECTS)
+                .map(Pending::dependency));
   }
 
   /** Returns the earlier task after which a resource certainly exists. */
@@ -240,11 +237,10 @@ final class PendingResources {
     return earlier.manages()
         && (earlier.access() != use.access()
             || use.settings().entrySet().stream()
-                .anyMatch(
-                    setting ->
-                        !earlier
-                            .settings()
-                            .getOrDefault(setting.getKey(), setting.getValue())
-                            .equals(setting.getValue())));
+                .anyMatch(setting ->
+                    !earlier
+                        .settings()
+                        .getOrDefault(setting.getKey(), setting.getValue())
+                        .equals(setting.getValue())));
   }
 }

@@ -43,21 +43,19 @@ final class UnplannedTasks {
     // Of a name with a wildcard or a template, only the directory is known.
     words(texts.stream().map(text -> text.replaceAll("/[^/\\s]*[*?{]\\S*", "")).toList())
         .filter(word -> word.startsWith("/") && !word.startsWith("/dev/"))
-        .forEach(
-            path -> {
-              byWord.put(path, task);
-              byTree.put(path + "/", task);
-            });
+        .forEach(path -> {
+          byWord.put(path, task);
+          byTree.put(path + "/", task);
+        });
   }
 
   private Optional<TaskInstance> changer(String word) {
     return Optional.ofNullable(byWord.get(word))
-        .or(
-            () ->
-                byTree.entrySet().stream()
-                    .filter(tree -> word.startsWith(tree.getKey()))
-                    .map(Map.Entry::getValue)
-                    .findFirst());
+        .or(() ->
+            byTree.entrySet().stream()
+                .filter(tree -> word.startsWith(tree.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst());
   }
 
   void add(TaskInstance task, List<String> texts) {
@@ -74,11 +72,8 @@ final class UnplannedTasks {
     Stream<String> paths =
         footprint.paths().stream()
             .filter(use -> use.access() != PathUse.Access.AFFECTS)
-            .flatMap(
-                use ->
-                    use.tree()
-                        ? withNamesBelow(use.path().value())
-                        : Stream.of(use.path().value()));
+            .flatMap(use ->
+                use.tree() ? withNamesBelow(use.path().value()) : Stream.of(use.path().value()));
     Stream<String> resources =
         footprint.resources().stream()
             .filter(ResourceUse::manages)

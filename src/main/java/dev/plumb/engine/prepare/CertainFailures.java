@@ -33,22 +33,19 @@ public final class CertainFailures {
       List<Playbook> playbooks, ModuleRegistry modules, Templates templates) {
     return playbooks.stream()
         .flatMap(playbook -> playbook.plays().stream())
-        .flatMap(
-            play ->
-                play.tasks().stream()
-                    .takeWhile(
-                        task -> TaskPotential.of(task).ending() != TaskPotential.Ending.BY_REQUEST))
-        .filter(
-            task ->
-                AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(task.language())
-                    && isUnconditional(task)
-                    && !task.isGuarded()
-                    && new TagFilter(Set.of(), Set.of()).selects(task))
-        .flatMap(
-            task ->
-                causes(task, modules, templates)
-                    .filter(ProblemKind::isUnsupported)
-                    .map(cause -> of(cause.withContext("in task \"" + task.name() + "\""))))
+        .flatMap(play ->
+            play.tasks().stream()
+                .takeWhile(
+                    task -> TaskPotential.of(task).ending() != TaskPotential.Ending.BY_REQUEST))
+        .filter(task ->
+            AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(task.language())
+                && isUnconditional(task)
+                && !task.isGuarded()
+                && new TagFilter(Set.of(), Set.of()).selects(task))
+        .flatMap(task ->
+            causes(task, modules, templates)
+                .filter(ProblemKind::isUnsupported)
+                .map(cause -> of(cause.withContext("in task \"" + task.name() + "\""))))
         .toList();
   }
 
@@ -93,16 +90,15 @@ public final class CertainFailures {
   public static List<Diagnostic> withoutRepetitions(List<Diagnostic> problems) {
     Set<List<String>> seen = new HashSet<>();
     return first(problems).stream()
-        .filter(
-            each ->
-                each.isError()
-                    || !AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(each.place().language())
-                    || seen.add(
-                        List.of(
-                            each.place().toString(),
-                            ProblemKind.CERTAIN_FAILURE.matches(each)
-                                ? each.detail()
-                                : of(each).detail())))
+        .filter(each ->
+            each.isError()
+                || !AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(each.place().language())
+                || seen.add(
+                    List.of(
+                        each.place().toString(),
+                        ProblemKind.CERTAIN_FAILURE.matches(each)
+                            ? each.detail()
+                            : of(each).detail())))
         .toList();
   }
 }

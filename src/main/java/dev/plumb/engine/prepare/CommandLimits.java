@@ -44,14 +44,13 @@ record CommandLimits(
       redaction.registerByName(entries.map());
       entries
           .map()
-          .forEach(
-              (name, value) ->
-                  all.put(
-                      name,
-                      AnsibleRule.PYTHON_BOOLEANS_IN_ENVIRONMENT.appliesTo(task.language())
-                              && value instanceof Value.Bool(boolean truth, _)
-                          ? (truth ? "True" : "False")
-                          : value.toString()));
+          .forEach((name, value) ->
+              all.put(
+                  name,
+                  AnsibleRule.PYTHON_BOOLEANS_IN_ENVIRONMENT.appliesTo(task.language())
+                          && value instanceof Value.Bool(boolean truth, _)
+                      ? (truth ? "True" : "False")
+                      : value.toString()));
     }
     if (!AnsibleRule.FACTS_WITH_BECOME.appliesTo(task.language())) {
       all.computeIfPresent("PATH", (_, path) -> withSystemDirectories(path));

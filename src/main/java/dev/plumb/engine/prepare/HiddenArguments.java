@@ -71,11 +71,8 @@ public final class HiddenArguments {
 
   private String mask(String log, Pattern unit) {
     return unit.matcher(log)
-        .replaceAll(
-            found ->
-                words.contains(found.group())
-                    ? Secret.MASK
-                    : Matcher.quoteReplacement(found.group()));
+        .replaceAll(found ->
+            words.contains(found.group()) ? Secret.MASK : Matcher.quoteReplacement(found.group()));
   }
 
   private void addWords(String text) {
@@ -133,10 +130,8 @@ public final class HiddenArguments {
         // A type around a single value has the name of its argument.
         boolean isWrapper = parts.size() == 1 && !name.isEmpty();
         yield parts.stream()
-            .flatMap(
-                part ->
-                    leaves(
-                        isWrapper ? name : part.getName(), Canonical.component(structure, part)));
+            .flatMap(part ->
+                leaves(isWrapper ? name : part.getName(), Canonical.component(structure, part)));
       }
       case null -> Stream.empty();
       default -> Stream.of(new Leaf(name, value));

@@ -34,12 +34,11 @@ final class LoopSequence {
     if (shortForm.matches()) {
       shortForm
           .namedGroups()
-          .forEach(
-              (name, group) -> {
-                if (shortForm.group(group) != null) {
-                  given.put(name, shortForm.group(group));
-                }
-              });
+          .forEach((name, group) -> {
+            if (shortForm.group(group) != null) {
+              given.put(name, shortForm.group(group));
+            }
+          });
       return;
     }
     for (String word : over.toString().strip().split("\\s+")) {

@@ -109,13 +109,12 @@ final class Loops {
     List<Value> all = new ArrayList<>();
     entries
         .map()
-        .forEach(
-            (key, value) -> {
-              Map<String, Value> item = new LinkedHashMap<>();
-              item.put("key", Value.text(key));
-              item.put("value", value);
-              all.add(Value.map(item));
-            });
+        .forEach((key, value) -> {
+          Map<String, Value> item = new LinkedHashMap<>();
+          item.put("key", Value.text(key));
+          item.put("value", value);
+          all.add(Value.map(item));
+        });
     return all;
   }
 

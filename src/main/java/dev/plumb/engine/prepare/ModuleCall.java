@@ -88,20 +88,19 @@ public record ModuleCall<S extends Record, T>(
     return usesDefaults()
         ? steps
         : steps.stream()
-            .<Step>map(
-                step ->
-                    switch (step) {
-                      case Step.Run(Command command) -> new Step.Run(withEnvironment(command));
-                      case Step.Await(Command until, var atMost, var every, var delay) ->
-                          new Step.Await(withEnvironment(until), atMost, every, delay);
-                      case Step.Pipe(Command command, var supply) ->
-                          new Step.Pipe(withEnvironment(command), withEnvironment(supply));
-                      case Step.Save(Command command, var file, var expected) ->
-                          new Step.Save(withEnvironment(command), file, expected);
-                      case Step.Reconnect(Command command, var pause, var atMost) ->
-                          new Step.Reconnect(withEnvironment(command), pause, atMost);
-                      case Step.Write _, Step.Ask _, Step.Lock _ -> step;
-                    })
+            .<Step>map(step ->
+                switch (step) {
+                  case Step.Run(Command command) -> new Step.Run(withEnvironment(command));
+                  case Step.Await(Command until, var atMost, var every, var delay) ->
+                      new Step.Await(withEnvironment(until), atMost, every, delay);
+                  case Step.Pipe(Command command, var supply) ->
+                      new Step.Pipe(withEnvironment(command), withEnvironment(supply));
+                  case Step.Save(Command command, var file, var expected) ->
+                      new Step.Save(withEnvironment(command), file, expected);
+                  case Step.Reconnect(Command command, var pause, var atMost) ->
+                      new Step.Reconnect(withEnvironment(command), pause, atMost);
+                  case Step.Write _, Step.Ask _, Step.Lock _ -> step;
+                })
             .toList();
   }
 
@@ -171,19 +170,18 @@ public record ModuleCall<S extends Record, T>(
   public boolean endsPlay() {
     return planWithoutProbing().filter(Plan.Blocked.class::isInstance).isPresent()
         || effects().stream()
-            .anyMatch(
-                effect ->
-                    effect instanceof Effect.ControlPlay(PlayAction action)
-                        && switch (action) {
-                          case END_PLAY, END_BATCH, END_HOST, END_ROLE -> true;
-                          case FLUSH_HANDLERS,
-                              CLEAR_HOST_ERRORS,
-                              REFRESH_INVENTORY,
-                              CLEAR_FACTS,
-                              RESET_CONNECTION,
-                              NOOP ->
-                              false;
-                        });
+            .anyMatch(effect ->
+                effect instanceof Effect.ControlPlay(PlayAction action)
+                    && switch (action) {
+                      case END_PLAY, END_BATCH, END_HOST, END_ROLE -> true;
+                      case FLUSH_HANDLERS,
+                          CLEAR_HOST_ERRORS,
+                          REFRESH_INVENTORY,
+                          CLEAR_FACTS,
+                          RESET_CONNECTION,
+                          NOOP ->
+                          false;
+                    });
   }
 
   private Optional<Plan<T>> planWithoutProbing() {

@@ -54,11 +54,10 @@ record NamedFiles(ModuleRegistry modules, Play play, ControlPaths paths) {
         .takeWhile(task -> !mayWriteFiles(task))
         .filter(task -> !task.isGuarded())
         .filter(task -> task.inherited().when().stream().allMatch(WhenCondition::isTrue))
-        .flatMap(
-            task ->
-                Stream.concat(
-                    missing(task, Arg.Source.FILE, "files"),
-                    missing(task, Arg.Source.TEMPLATE, "templates")))
+        .flatMap(task ->
+            Stream.concat(
+                missing(task, Arg.Source.FILE, "files"),
+                missing(task, Arg.Source.TEMPLATE, "templates")))
         .toList();
   }
 

@@ -76,22 +76,20 @@ final class OriginalModule {
     if (original.isPresent()) {
       return problems.stream()
           .filter(ProblemKind::isLimitOfModule)
-          .map(
-              limit ->
-                  Diagnostic.warning(
-                      ProblemKind.RUN_BY_ORIGINAL.summary(),
-                      limit.place(),
-                      limit.detail() + "\nThe task runs with " + original.get() + " instead."))
+          .map(limit ->
+              Diagnostic.warning(
+                  ProblemKind.RUN_BY_ORIGINAL.summary(),
+                  limit.place(),
+                  limit.detail() + "\nThe task runs with " + original.get() + " instead."))
           .toList();
     }
     return problems.stream()
-        .map(
-            each ->
-                ProblemKind.isLimitOfModule(each)
-                    ? each.withDetail(
-                        each.detail()
-                            + "\nIf Ansible accepts the task, install Ansible with the module's collection, and use --ansible-plugins.")
-                    : each)
+        .map(each ->
+            ProblemKind.isLimitOfModule(each)
+                ? each.withDetail(
+                    each.detail()
+                        + "\nIf Ansible accepts the task, install Ansible with the module's collection, and use --ansible-plugins.")
+                : each)
         .toList();
   }
 }

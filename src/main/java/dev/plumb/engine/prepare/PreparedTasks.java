@@ -106,10 +106,8 @@ public final class PreparedTasks {
 
   private static boolean hasUndefinedVariable(PreparedTask task) {
     return task.items().stream()
-        .anyMatch(
-            item ->
-                item instanceof PreparedTask.Item.Invalid invalid
-                    && invalid.problems().stream()
-                        .anyMatch(ProblemKind.UNDEFINED_VARIABLE::matches));
+        .anyMatch(item ->
+            item instanceof PreparedTask.Item.Invalid invalid
+                && invalid.problems().stream().anyMatch(ProblemKind.UNDEFINED_VARIABLE::matches));
   }
 }

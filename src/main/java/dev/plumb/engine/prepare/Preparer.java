@@ -314,11 +314,10 @@ public final class Preparer {
   public Optional<ClusterModule<?, ?>> clusterModule(TaskInstance instance) {
     return modules
         .find(instance.task().module())
-        .flatMap(
-            entry ->
-                entry.module() instanceof ClusterModule<?, ?> module
-                    ? Optional.of(module)
-                    : Optional.empty());
+        .flatMap(entry ->
+            entry.module() instanceof ClusterModule<?, ?> module
+                ? Optional.of(module)
+                : Optional.empty());
   }
 
   /** Returns whether a task acts on its own hosts in spite of {@code delegate_to}. */

@@ -67,11 +67,10 @@ public record ProbeOptions(
     Optional<Role> role = task.location().role();
     String name = role.map(each -> each.name() + " : ").orElse("") + task.name();
     if (isNamed(task)
-        && others.noneMatch(
-            other ->
-                other.has(ModuleTrait.TAKES_COMMAND_LINE)
-                    && names(name, other)
-                    && !line(other).equals(line(task)))) {
+        && others.noneMatch(other ->
+            other.has(ModuleTrait.TAKES_COMMAND_LINE)
+                && names(name, other)
+                && !line(other).equals(line(task)))) {
       return name;
     }
     String line = line(task);

@@ -53,11 +53,10 @@ public final class StaticChecks {
   public List<Diagnostic> check(List<Playbook> playbooks) {
     for (Playbook playbook : playbooks) {
       playbook.warnings().stream()
-          .filter(
-              warning ->
-                  !all
-                      && (ProblemKind.IGNORED_VARIABLES.matches(warning)
-                          || ProblemKind.PLUGINS_NOT_RUN.matches(warning)))
+          .filter(warning ->
+              !all
+                  && (ProblemKind.IGNORED_VARIABLES.matches(warning)
+                      || ProblemKind.PLUGINS_NOT_RUN.matches(warning)))
           .forEach(found::add);
       playbook.plays().forEach(this::check);
     }
@@ -173,12 +172,11 @@ public final class StaticChecks {
 
   /** Adds problems; those in Ansible content matter only when a host reaches them. */
   private void add(List<Diagnostic> problems) {
-    problems.forEach(
-        each ->
-            found.add(
-                AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(each.place().language())
-                    ? each.asWarning()
-                    : each));
+    problems.forEach(each ->
+        found.add(
+            AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(each.place().language())
+                ? each.asWarning()
+                : each));
   }
 
   /** Returns why a task cannot run on any host, regardless of its arguments. */
@@ -210,10 +208,9 @@ public final class StaticChecks {
                 ? Stream.<Value>empty()
                 : Stream.of(task.args()),
             task.loop().stream()
-                .flatMap(
-                    loop ->
-                        Stream.of(Optional.of(loop.over()), loop.label(), loop.pause())
-                            .flatMap(Optional::stream)),
+                .flatMap(loop ->
+                    Stream.of(Optional.of(loop.over()), loop.label(), loop.pause())
+                        .flatMap(Optional::stream)),
             task.inherited().options().delegateTo().stream(),
             task.location().rollingBlocks().stream()
                 .flatMap(block -> block.serial().orElseThrow().sizes().stream()),
@@ -227,12 +224,11 @@ public final class StaticChecks {
     return Stream.concat(
         task.inherited().environment().stream(),
         args.stream()
-            .flatMap(
-                arg ->
-                    arg.names().stream()
-                        .flatMap(name -> given.get(name).stream())
-                        .filter(value -> value instanceof Value.Num || value instanceof Value.Bool)
-                        .filter(_ -> arg.takesAnyText())));
+            .flatMap(arg ->
+                arg.names().stream()
+                    .flatMap(name -> given.get(name).stream())
+                    .filter(value -> value instanceof Value.Num || value instanceof Value.Bool)
+                    .filter(_ -> arg.takesAnyText())));
   }
 
   private static Stream<Value> expressions(Task task) {
@@ -279,10 +275,8 @@ public final class StaticChecks {
   public static Diagnostic unknownHandler(String name, Task task, List<TaskInstance> handlers) {
     List<String> known =
         handlers.stream()
-            .flatMap(
-                handler ->
-                    Stream.concat(
-                        Stream.of(writtenName(handler)), handler.task().listen().stream()))
+            .flatMap(handler ->
+                Stream.concat(Stream.of(writtenName(handler)), handler.task().listen().stream()))
             .toList();
     return Diagnostic.error(
         "Unknown handler",

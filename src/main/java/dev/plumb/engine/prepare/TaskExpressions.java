@@ -119,10 +119,9 @@ public record TaskExpressions(RunVars run, Templates templates, Redaction redact
       return instance.isIncludedOn(host).orElse(true)
           && instance.task().inherited().when().stream()
               .limit(includes.isEmpty() ? 0 : includes.getLast().outerConditions())
-              .allMatch(
-                  each ->
-                      IncludeConditions.holds(
-                          each, instance, host, templates, scope(instance, host, Map.of())));
+              .allMatch(each ->
+                  IncludeConditions.holds(
+                      each, instance, host, templates, scope(instance, host, Map.of())));
     } catch (UnknownValueException | BadInputException | UnreachableException _) {
       // The task reports it.
       return true;
@@ -203,14 +202,13 @@ public record TaskExpressions(RunVars run, Templates templates, Redaction redact
     List<Value> values = new ArrayList<>();
     for (Value written :
         List.of(args, instance.task().loop().map(Loop::over).orElse(Value.nothing()))) {
-      written.forEachScalar(
-          each -> {
-            if (each instanceof Value.Text text && text.template()) {
-              values.add(
-                  preview(text, instance, host, local, isResult.or(HostVars.FACTS::equals))
-                      .orElse(new Value.Unknown("it varies", Place.NONE)));
-            }
-          });
+      written.forEachScalar(each -> {
+        if (each instanceof Value.Text text && text.template()) {
+          values.add(
+              preview(text, instance, host, local, isResult.or(HostVars.FACTS::equals))
+                  .orElse(new Value.Unknown("it varies", Place.NONE)));
+        }
+      });
     }
     return values;
   }

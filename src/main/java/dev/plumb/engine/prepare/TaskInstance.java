@@ -130,17 +130,16 @@ public final class TaskInstance {
 
   private static List<TaskInstance> numbered(Play play, List<Task> tasks, boolean areHandlers) {
     return IntStream.range(0, tasks.size())
-        .mapToObj(
-            i ->
-                new TaskInstance(
-                    play,
-                    tasks.get(i),
-                    0,
-                    new AtomicInteger(),
-                    Map.of(),
-                    areHandlers,
-                    null,
-                    Position.of(i)))
+        .mapToObj(i ->
+            new TaskInstance(
+                play,
+                tasks.get(i),
+                0,
+                new AtomicInteger(),
+                Map.of(),
+                areHandlers,
+                null,
+                Position.of(i)))
         .toList();
   }
 
@@ -183,17 +182,15 @@ public final class TaskInstance {
   public Map<String, Value> loopVars(int index, Optional<Value> item) {
     Map<String, Value> local = new LinkedHashMap<>();
     task.loop()
-        .ifPresent(
-            loop -> {
-              item.ifPresent(value -> local.put(loop.itemVar(), value));
-              local.put("ansible_loop_var", Value.text(loop.itemVar()));
-              loop.indexVar()
-                  .ifPresent(
-                      name -> {
-                        local.put(name, Value.number(index));
-                        local.put("ansible_index_var", Value.text(name));
-                      });
-            });
+        .ifPresent(loop -> {
+          item.ifPresent(value -> local.put(loop.itemVar(), value));
+          local.put("ansible_loop_var", Value.text(loop.itemVar()));
+          loop.indexVar()
+              .ifPresent(name -> {
+                local.put(name, Value.number(index));
+                local.put("ansible_index_var", Value.text(name));
+              });
+        });
     return local;
   }
 
@@ -300,17 +297,16 @@ public final class TaskInstance {
     return new Included(
         IntStream.range(0, found.tasks().size())
             .filter(i -> isHandler || preparer.isSelected(found.tasks().get(i)))
-            .mapToObj(
-                i ->
-                    new TaskInstance(
-                        play,
-                        found.tasks().get(i).withOuterVars(loopVars).withBindings(bindings),
-                        level,
-                        nested,
-                        loopVars,
-                        isHandler,
-                        level > depth ? this : parent,
-                        new Position(outside.include(), item, i)))
+            .mapToObj(i ->
+                new TaskInstance(
+                    play,
+                    found.tasks().get(i).withOuterVars(loopVars).withBindings(bindings),
+                    level,
+                    nested,
+                    loopVars,
+                    isHandler,
+                    level > depth ? this : parent,
+                    new Position(outside.include(), item, i)))
             .toList(),
         handlers(found.handlers(), loopVars, bindings, outside));
   }
@@ -326,12 +322,10 @@ public final class TaskInstance {
             .map(TaskInstance::roleUses)
             .collect(Collectors.toSet());
     return found.stream()
-        .map(
-            each ->
-                withItem.contains(roleUses(each))
-                    ? handler(
-                        each.withOuterVars(loopVars).withBindings(bindings), loopVars, this, at)
-                    : handler(each, Map.of(), this, at))
+        .map(each ->
+            withItem.contains(roleUses(each))
+                ? handler(each.withOuterVars(loopVars).withBindings(bindings), loopVars, this, at)
+                : handler(each, Map.of(), this, at))
         .toList();
   }
 
@@ -383,12 +377,11 @@ public final class TaskInstance {
         .ifPresent(role -> written.addAll(List.of(role.defaults(), role.vars())));
     Set<String> words = new HashSet<>();
     Value.list(written)
-        .forEachScalar(
-            each -> {
-              if (each instanceof Value.Text text && text.template()) {
-                words.addAll(List.of(NO_NAME.split(text.text())));
-              }
-            });
+        .forEachScalar(each -> {
+          if (each instanceof Value.Text text && text.template()) {
+            words.addAll(List.of(NO_NAME.split(text.text())));
+          }
+        });
     return !Collections.disjoint(words, loopVars)
         || handler.location().role().filter(role -> !role.params().map().isEmpty()).isPresent();
   }
@@ -503,10 +496,9 @@ public final class TaskInstance {
     return notification.equals(ownName)
         || task.location()
             .role()
-            .filter(
-                role ->
-                    notification.endsWith(ownName)
-                        && role.qualify(ownName).anyMatch(notification::equals))
+            .filter(role ->
+                notification.endsWith(ownName)
+                    && role.qualify(ownName).anyMatch(notification::equals))
             .isPresent();
   }
 
@@ -548,14 +540,12 @@ public final class TaskInstance {
             unselected.stream(),
             included.values().stream()
                 .map(Included::instances)
-                .filter(
-                    all ->
-                        all.stream()
-                            .anyMatch(
-                                each ->
-                                    hasRun.test(each)
-                                        || each.runsOnce()
-                                        || each.task.has(ModuleTrait.CONTROLS_PLAY)))
+                .filter(all ->
+                    all.stream()
+                        .anyMatch(each ->
+                            hasRun.test(each)
+                                || each.runsOnce()
+                                || each.task.has(ModuleTrait.CONTROLS_PLAY)))
                 .flatMap(List::stream)
                 .flatMap(each -> each.tasks(hasRun)))
         .flatMap(each -> each);

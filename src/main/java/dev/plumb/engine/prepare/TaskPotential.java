@@ -64,10 +64,9 @@ public record TaskPotential(
   public boolean mayEndPlay(List<PreparedTask.Item> items) {
     return ending != Ending.NEVER
         && items.stream()
-            .anyMatch(
-                item ->
-                    item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                        ? call.endsPlay()
-                        : !(item instanceof PreparedTask.Item.Skipped));
+            .anyMatch(item ->
+                item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                    ? call.endsPlay()
+                    : !(item instanceof PreparedTask.Item.Skipped));
   }
 }

@@ -21,18 +21,14 @@ record TrialValues(Templates templates, Scope scope) {
     task.loop().ifPresent(loop -> rendered(loop.over()));
     Value args = rendered(task.args());
     named.locate(task, args);
-    attempt(
-        () ->
-            Value.list(
-                named
-                    .templates(task, args, files)
-                    .map(
-                        file ->
-                            attempt(
-                                () ->
-                                    Value.text(
-                                        templates.renderFile(file.in(task.language()), scope))))
-                    .toList()));
+    attempt(() ->
+        Value.list(
+            named
+                .templates(task, args, files)
+                .map(file ->
+                    attempt(
+                        () -> Value.text(templates.renderFile(file.in(task.language()), scope))))
+                .toList()));
   }
 
   /** Returns a value without the parts that are not known yet. */

@@ -112,17 +112,15 @@ public final class ChangedMachine {
     isListed = true;
     ServiceList first = before;
     ServiceList.parse(output)
-        .filter(
-            list ->
-                first == null
-                    || list.isRoot()
-                    || Stream.of(Kind.values())
-                        .anyMatch(kind -> list.knows(kind) && !first.knows(kind)))
-        .ifPresent(
-            list -> {
-              before = first == null ? list : first.completedBy(list);
-              as = user;
-            });
+        .filter(list ->
+            first == null
+                || list.isRoot()
+                || Stream.of(Kind.values())
+                    .anyMatch(kind -> list.knows(kind) && !first.knows(kind)))
+        .ifPresent(list -> {
+          before = first == null ? list : first.completedBy(list);
+          as = user;
+        });
   }
 
   /** Returns the step that lists the units of users, unless this user has done that. */
@@ -215,11 +213,10 @@ public final class ChangedMachine {
     List<PathUse> releases =
         paths()
             .filter(use -> directories.stream().anyMatch(use.path()::contains))
-            .filter(
-                use ->
-                    use.access() == PathUse.Access.LINK
-                        || (use.tree() && use.access() == PathUse.Access.WRITES)
-                        || (isUnfinished && use.access() == PathUse.Access.REMOVES))
+            .filter(use ->
+                use.access() == PathUse.Access.LINK
+                    || (use.tree() && use.access() == PathUse.Access.WRITES)
+                    || (isUnfinished && use.access() == PathUse.Access.REMOVES))
             .toList();
     return !releases.isEmpty()
         && paths()
@@ -246,28 +243,25 @@ public final class ChangedMachine {
   /** Returns a warning for each running service whose unit the run has changed without effect. */
   public synchronized List<Diagnostic> unloadedEdits() {
     return outdated.stream()
-        .flatMap(
-            unit ->
-                effects.stream()
-                    .filter(each -> !each.isHidden() && each.editedUnits().contains(unit))
-                    .limit(1)
-                    .map(each -> unloaded(unit, each.place())))
+        .flatMap(unit ->
+            effects.stream()
+                .filter(each -> !each.isHidden() && each.editedUnits().contains(unit))
+                .limit(1)
+                .map(each -> unloaded(unit, each.place())))
         .toList();
   }
 
   /** Returns a warning for each new service that has ended, which is right for a one-time job. */
   public synchronized List<Diagnostic> earlyEnds() {
     return ended.stream()
-        .flatMap(
-            service ->
-                effects.stream()
-                    .filter(
-                        each ->
-                            !each.isHidden()
-                                && each.orders().stream()
-                                    .anyMatch(order -> order.starts() && order.names(service)))
-                    .limit(1)
-                    .map(each -> earlyEnd(service, each.place())))
+        .flatMap(service ->
+            effects.stream()
+                .filter(each ->
+                    !each.isHidden()
+                        && each.orders().stream()
+                            .anyMatch(order -> order.starts() && order.names(service)))
+                .limit(1)
+                .map(each -> earlyEnd(service, each.place())))
         .toList();
   }
 
@@ -275,18 +269,14 @@ public final class ChangedMachine {
   public synchronized List<Diagnostic> replacedMounts() {
     return before().stream()
         .flatMap(list -> list.services().values().stream())
-        .filter(
-            each ->
-                each.kind() == Kind.CONTAINER
-                    && !each.isOutdated()
-                    && outdated.contains(each.title()))
-        .map(
-            each ->
-                Diagnostic.warning(
-                    "Changed file not in effect",
-                    Place.NONE,
-                    "The %s on %s mounts a path that was replaced or removed during the run, and does not see the new content, even after a reload. Restart the container, or mount the parent directory."
-                        .formatted(each.title(), name)))
+        .filter(each ->
+            each.kind() == Kind.CONTAINER && !each.isOutdated() && outdated.contains(each.title()))
+        .map(each ->
+            Diagnostic.warning(
+                "Changed file not in effect",
+                Place.NONE,
+                "The %s on %s mounts a path that was replaced or removed during the run, and does not see the new content, even after a reload. Restart the container, or mount the parent directory."
+                    .formatted(each.title(), name)))
         .toList();
   }
 
@@ -379,10 +369,9 @@ public final class ChangedMachine {
             .map(ServiceList::parse);
     announce(
         first.services().values().stream()
-            .filter(
-                each ->
-                    !waits.settle().time().isZero()
-                        && orders.stream().anyMatch(order -> order.starts() && order.names(each))),
+            .filter(each ->
+                !waits.settle().time().isZero()
+                    && orders.stream().anyMatch(order -> order.starts() && order.names(each))),
         waits);
     long firstLook = 0;
     for (int looks = 1; ; looks++) {
@@ -408,13 +397,12 @@ public final class ChangedMachine {
                 .toList();
         now.services().values().stream()
             .filter(ServiceStatus::isUp)
-            .forEach(
-                service -> {
-                  running.add(service.title());
-                  if (orders.stream().anyMatch(order -> order.starts() && order.names(service))) {
-                    started.add(service.title());
-                  }
-                });
+            .forEach(service -> {
+              running.add(service.title());
+              if (orders.stream().anyMatch(order -> order.starts() && order.names(service))) {
+                started.add(service.title());
+              }
+            });
         for (Verdict verdict : verdicts) {
           if (isLast && !isUndone && verdict instanceof Verdict.Ended(ServiceStatus service)) {
             ended.add(service);
@@ -439,11 +427,8 @@ public final class ChangedMachine {
       }
       announce(
           verdicts.stream()
-              .flatMap(
-                  each ->
-                      each instanceof Verdict.Open(ServiceStatus open)
-                          ? Stream.of(open)
-                          : Stream.of()),
+              .flatMap(each ->
+                  each instanceof Verdict.Open(ServiceStatus open) ? Stream.of(open) : Stream.of()),
           waits);
       waits.pause().accept(Duration.ofSeconds(1L + looks / LOOKS_PER_PACE));
     }
@@ -463,11 +448,10 @@ public final class ChangedMachine {
   private Optional<Diagnostic> unsettled(List<Verdict> verdicts) {
     String all =
         verdicts.stream()
-            .flatMap(
-                each ->
-                    each instanceof Verdict.Unsettled(ServiceStatus service, String how)
-                        ? Stream.of(service.title() + " " + how + ".")
-                        : Stream.of())
+            .flatMap(each ->
+                each instanceof Verdict.Unsettled(ServiceStatus service, String how)
+                    ? Stream.of(service.title() + " " + how + ".")
+                    : Stream.of())
             .collect(Collectors.joining(" "));
     return all.isEmpty() ? Optional.empty() : gap(all).gap();
   }
@@ -532,13 +516,12 @@ public final class ChangedMachine {
    */
   public synchronized void composeAgain() {
     before()
-        .ifPresent(
-            list ->
-                send(
-                    list.services().values().stream()
-                        .filter(each -> each.isUp() && !each.composeUp().isEmpty())
-                        .toList(),
-                    each -> ServiceCommands.compose(each, list.time())));
+        .ifPresent(list ->
+            send(
+                list.services().values().stream()
+                    .filter(each -> each.isUp() && !each.composeUp().isEmpty())
+                    .toList(),
+                each -> ServiceCommands.compose(each, list.time())));
   }
 
   private void send(List<ServiceStatus> services, Function<ServiceStatus, Command> command) {
@@ -549,10 +532,9 @@ public final class ChangedMachine {
           .add(new Step.Run(command.apply(each)));
     }
     try {
-      steps.forEach(
-          (user, own) -> {
-            List<Exec> _ = session.executeBookkeeping(Cause.SERVICES, user, List.copyOf(own));
-          });
+      steps.forEach((user, own) -> {
+        List<Exec> _ = session.executeBookkeeping(Cause.SERVICES, user, List.copyOf(own));
+      });
     } catch (UnreachableException _) {
       // The next comparison reports it.
     }

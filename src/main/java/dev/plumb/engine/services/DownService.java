@@ -140,10 +140,9 @@ public final class DownService {
   private String tasks(UnaryOperator<String> mask) {
     List<String> lines =
         suspects().stream()
-            .map(
-                each ->
-                    Redaction.withoutControls(mask.apply(each.task()))
-                        + (each.place().known() ? " (" + each.place() + ")" : ""))
+            .map(each ->
+                Redaction.withoutControls(mask.apply(each.task()))
+                    + (each.place().known() ? " (" + each.place() + ")" : ""))
             .distinct()
             .toList();
     int left = Math.max(0, lines.size() - MAX_TASKS);
@@ -173,11 +172,10 @@ public final class DownService {
             mask.apply(log)
                 .lines()
                 .filter(line -> !line.isBlank())
-                .map(
-                    line ->
-                        line.length() > MAX_LINE_LENGTH
-                            ? line.substring(0, MAX_LINE_LENGTH) + "..."
-                            : line)
+                .map(line ->
+                    line.length() > MAX_LINE_LENGTH
+                        ? line.substring(0, MAX_LINE_LENGTH) + "..."
+                        : line)
                 .map(Redaction::withoutControls)
                 .toList());
   }

@@ -73,28 +73,27 @@ public final class ServiceWatch {
    */
   public void continueAfter(HostName host, HostSession session, RunAs as, String list, String run) {
     ServiceList.parse(list)
-        .ifPresent(
-            earlier -> {
-              ChangedMachine machine = machine(host, session);
-              machine.continueAfter(as, earlier);
-              stops.getOrDefault(session.machine(), Set.of()).forEach(machine::add);
-              machine.add(
-                  new TaskEffect(
-                      host,
-                      run,
-                      Place.NONE,
-                      false,
-                      true,
-                      false,
-                      "",
-                      List.of(),
-                      List.of(),
-                      Set.of(),
-                      Set.of(),
-                      List.of()),
-                  session);
-              byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(machine);
-            });
+        .ifPresent(earlier -> {
+          ChangedMachine machine = machine(host, session);
+          machine.continueAfter(as, earlier);
+          stops.getOrDefault(session.machine(), Set.of()).forEach(machine::add);
+          machine.add(
+              new TaskEffect(
+                  host,
+                  run,
+                  Place.NONE,
+                  false,
+                  true,
+                  false,
+                  "",
+                  List.of(),
+                  List.of(),
+                  Set.of(),
+                  Set.of(),
+                  List.of()),
+              session);
+          byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(machine);
+        });
   }
 
   /** Until then it sends and notes nothing. */
@@ -172,13 +171,12 @@ public final class ServiceWatch {
     return Stream.concat(
             Stream.of(TaskEffect.of(host, batch.call(), batch.steps().own(), notified)),
             batch.group().changes().stream()
-                .map(
-                    early ->
-                        TaskEffect.of(
-                            host,
-                            early.call(),
-                            early.steps().own(),
-                            HandlerMarkers.names(early.steps()))))
+                .map(early ->
+                    TaskEffect.of(
+                        host,
+                        early.call(),
+                        early.steps().own(),
+                        HandlerMarkers.names(early.steps()))))
         .toList();
   }
 

@@ -145,15 +145,11 @@ public final class FileTextLoader {
     return change
         .file()
         .filter(file -> file.before().isEmpty())
-        .flatMap(
-            file ->
-                text(file.path())
-                    .map(
-                        old ->
-                            new FileText(
-                                file.path(),
-                                Optional.of(new Content.Inline(old.bytes())),
-                                file.after())))
+        .flatMap(file ->
+            text(file.path())
+                .map(old ->
+                    new FileText(
+                        file.path(), Optional.of(new Content.Inline(old.bytes())), file.after())))
         .map(change::withFileText)
         .orElse(change);
   }
@@ -189,11 +185,10 @@ public final class FileTextLoader {
     if (files <= MAX_FILES) {
       own.add(requests.get());
     } else if (files == MAX_FILES + 1) {
-      own.add(
-          () ->
-              new ShownFile.NoLines(
-                  "the last %d of %d files".formatted(files - MAX_FILES, files),
-                  "a task shows " + MAX_FILES));
+      own.add(() ->
+          new ShownFile.NoLines(
+              "the last %d of %d files".formatted(files - MAX_FILES, files),
+              "a task shows " + MAX_FILES));
     }
   }
 
@@ -210,9 +205,8 @@ public final class FileTextLoader {
       List.of(names.split("\0", -1)).stream()
           .filter(name -> !name.isEmpty())
           .sorted()
-          .forEach(
-              name ->
-                  add(own, new Lines.Copied(tree.source().child(name), tree.root().child(name))));
+          .forEach(name ->
+              add(own, new Lines.Copied(tree.source().child(name), tree.root().child(name))));
     } else {
       own.add(() -> new ShownFile.NoLines("", "the directories cannot be compared"));
     }
@@ -285,11 +279,10 @@ public final class FileTextLoader {
       return Optional.of("a filter of git may encrypt its source");
     }
     return Optional.of(HIDDEN)
-        .filter(
-            _ ->
-                hints.fragments().stream()
-                    .flatMap(each -> each.path().stream())
-                    .anyMatch(hidden::contains));
+        .filter(_ ->
+            hints.fragments().stream()
+                .flatMap(each -> each.path().stream())
+                .anyMatch(hidden::contains));
   }
 
   private Supplier<ShownFile> ofWritten(RemotePath path, Content after, boolean isNew) {

@@ -109,11 +109,10 @@ public final class HostExecutor {
 
     void run(boolean atOnce) {
       Runnable outer = onBlock.get();
-      onBlock.set(
-          () -> {
-            outer.run();
-            startHelpers();
-          });
+      onBlock.set(() -> {
+        outer.run();
+        startHelpers();
+      });
       try {
         if (atOnce) {
           startHelpers();
@@ -134,12 +133,11 @@ public final class HostExecutor {
         started.add(
             new Helper(
                 claimed,
-                helpers.submit(
-                    () -> {
-                      if (!claimed.getAndSet(true)) {
-                        drain();
-                      }
-                    })));
+                helpers.submit(() -> {
+                  if (!claimed.getAndSet(true)) {
+                    drain();
+                  }
+                })));
       }
     }
 

@@ -264,15 +264,14 @@ public final class HostSession {
   private <S extends Record, T> Optional<Reading<T>> readPrefetched(ModuleCall<S, T> call) {
     return prefetched
         .find(call)
-        .map(
-            answers -> {
-              prefetched.used(call);
-              remote.answeredAhead(
-                  call,
-                  results(answers),
-                  answers.stream().map(PrefetchedAnswers.Answer::time).toList());
-              return call.probe().read(results(answers));
-            });
+        .map(answers -> {
+          prefetched.used(call);
+          remote.answeredAhead(
+              call,
+              results(answers),
+              answers.stream().map(PrefetchedAnswers.Answer::time).toList());
+          return call.probe().read(results(answers));
+        });
   }
 
   private static List<Exec> results(List<PrefetchedAnswers.Answer> answers) {
@@ -334,13 +333,12 @@ public final class HostSession {
     Map<RunAs, ProbeBatch> byUser = new LinkedHashMap<>();
     calls.forEach(call -> byUser.computeIfAbsent(call.runAs(), _ -> new ProbeBatch()).add(call));
     List<Request> requests = new ArrayList<>();
-    byUser.forEach(
-        (as, asked) -> {
-          List<Command> questions = new ArrayList<>(asked.questions());
-          piggybacked.pending(as).ifPresent(probe -> questions.addAll(probe.questions()));
-          questions.addAll(firstQuestions(as));
-          requests.add(Request.ask(as, questions));
-        });
+    byUser.forEach((as, asked) -> {
+      List<Command> questions = new ArrayList<>(asked.questions());
+      piggybacked.pending(as).ifPresent(probe -> questions.addAll(probe.questions()));
+      questions.addAll(firstQuestions(as));
+      requests.add(Request.ask(as, questions));
+    });
     int asOf = globalStepCount.get();
     Map<RunAs, List<ModuleCall<?, ?>>> owners = new HashMap<>();
     byUser.forEach((as, asked) -> owners.put(as, asked.callsOfQuestions()));
@@ -355,11 +353,10 @@ public final class HostSession {
       byUser.keySet().forEach(as -> prefetched.remember(as, firstQuestions(as)));
       byUser
           .keySet()
-          .forEach(
-              as ->
-                  piggybacked
-                      .pending(as)
-                      .ifPresent(probe -> prefetched.remember(as, probe.questions())));
+          .forEach(as ->
+              piggybacked
+                  .pending(as)
+                  .ifPresent(probe -> prefetched.remember(as, probe.questions())));
     }
     int next = 0;
     for (Map.Entry<RunAs, ProbeBatch> entry : byUser.entrySet()) {
@@ -377,15 +374,9 @@ public final class HostSession {
   public synchronized Optional<StepResults> takeEarlyResults(ModuleCall<?, ?> call) {
     return early
         .take(call)
-        .map(
-            ended ->
-                new StepResults(
-                    ended.change().steps(),
-                    ended.steps(),
-                    true,
-                    true,
-                    Map.of(),
-                    remote.redaction()));
+        .map(ended ->
+            new StepResults(
+                ended.change().steps(), ended.steps(), true, true, Map.of(), remote.redaction()));
   }
 
   /**
@@ -557,10 +548,9 @@ public final class HostSession {
   public synchronized <T> Optional<Reading<T>> known(RunAs as, Probe<T> probe) {
     return prefetched
         .find(as, probe.questions())
-        .map(
-            answers -> {
-              prefetched.remember(as, probe.questions());
-              return probe.read(results(answers));
-            });
+        .map(answers -> {
+          prefetched.remember(as, probe.questions());
+          return probe.read(results(answers));
+        });
   }
 }

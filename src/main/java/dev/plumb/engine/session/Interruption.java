@@ -27,17 +27,16 @@ public final class Interruption {
       requested.countDown();
       Thread.ofPlatform()
           .daemon()
-          .start(
-              () -> {
-                try {
-                  do {
-                    Thread.sleep(GRACE);
-                  } while (isDeferred);
-                  abort();
-                } catch (InterruptedException e) {
-                  Thread.currentThread().interrupt();
-                }
-              });
+          .start(() -> {
+            try {
+              do {
+                Thread.sleep(GRACE);
+              } while (isDeferred);
+              abort();
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            }
+          });
     } else {
       abort();
     }

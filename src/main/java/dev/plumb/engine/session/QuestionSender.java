@@ -43,9 +43,8 @@ record QuestionSender(
     }
     Map<RunAs, List<Command>> byUser = new LinkedHashMap<>();
     requests.forEach(request -> byUser.put(request.runAs(), new ArrayList<>(request.questions())));
-    ahead.forEach(
-        question ->
-            byUser.computeIfAbsent(question.as(), _ -> new ArrayList<>()).add(question.command()));
+    ahead.forEach(question ->
+        byUser.computeIfAbsent(question.as(), _ -> new ArrayList<>()).add(question.command()));
     List<Request> all =
         byUser.entrySet().stream()
             .map(each -> Request.ask(each.getKey(), each.getValue()))

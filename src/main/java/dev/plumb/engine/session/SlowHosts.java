@@ -46,12 +46,11 @@ final class SlowHosts {
       do {
         Thread.sleep(Duration.ofNanos(patience));
         long now = System.nanoTime();
-        awaited.forEach(
-            (host, since) -> {
-              if (now - since >= patience && awaited.remove(host, since)) {
-                report.accept(host, Event.HostBusy.WAITS_FOR_ANSWER);
-              }
-            });
+        awaited.forEach((host, since) -> {
+          if (now - since >= patience && awaited.remove(host, since)) {
+            report.accept(host, Event.HostBusy.WAITS_FOR_ANSWER);
+          }
+        });
       } while (!isIdle());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -79,12 +79,11 @@ public final class StepFailure {
           "It was killed by signal %d:\n%s%s"
               .formatted(signal, what, tail("standard error", err.utf8(), out.utf8(), redaction));
       case Exec.Unread(var end, String why) ->
-          end.map(
-                  known ->
-                      detail(step, known, redaction)
-                          + "\nNot all of its output is available: "
-                          + why
-                          + ".")
+          end.map(known ->
+                  detail(step, known, redaction)
+                      + "\nNot all of its output is available: "
+                      + why
+                      + ".")
               .orElse("Its result is unknown: %s.\n%s".formatted(why, what));
       case Exec.TimedOut(var limit) ->
           "It did not finish within %d s and may still be running:\n%s"

@@ -282,12 +282,11 @@ final class StepRunner {
       StreamHost host, StreamSource.CommandOutput output) {
     return Optional.ofNullable(sharedOutputs.get(output))
         .flatMap(SharedOutput::join)
-        .orElseGet(
-            () -> {
-              SharedOutput started = start(host, output);
-              sharedOutputs.put(output, started);
-              return started.join().orElseThrow();
-            });
+        .orElseGet(() -> {
+          SharedOutput started = start(host, output);
+          sharedOutputs.put(output, started);
+          return started.join().orElseThrow();
+        });
   }
 
   private static StreamCopier.Source alone(StreamHost host, StreamSource.CommandOutput output) {

@@ -90,13 +90,12 @@ final class EventMasking {
       case Event.Validated(var all) ->
           new Event.Validated(
               all.stream()
-                  .map(
-                      each ->
-                          new ValidationResult(
-                              each.host(),
-                              withoutSecrets(each.validator()),
-                              each.result(),
-                              each.reason()))
+                  .map(each ->
+                      new ValidationResult(
+                          each.host(),
+                          withoutSecrets(each.validator()),
+                          each.result(),
+                          each.reason()))
                   .toList());
       case Event.RunStarted _, Event.HostBusy _, Event.TaskEnded _, Event.RunEnded _ -> event;
     };

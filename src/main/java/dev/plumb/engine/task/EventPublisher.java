@@ -282,10 +282,8 @@ public final class EventPublisher {
       found = Optional.empty();
       concerns(Optional.empty(), Optional.empty());
       shownFiles.clear();
-      endingCall.ifPresent(
-          call ->
-              calls.ended(
-                  new CallObserver.EndedCall(call, target(call), result, outcome.changes())));
+      endingCall.ifPresent(call ->
+          calls.ended(new CallObserver.EndedCall(call, target(call), result, outcome.changes())));
       endingCall = Optional.empty();
       if (!isItem) {
         applied.forget(outcome.changes());
@@ -369,17 +367,15 @@ public final class EventPublisher {
       return endingCall
           .or(() -> possibleCall)
           .filter(_ -> isUnknown || outcome.status() == Status.CHANGED)
-          .flatMap(
-              call ->
-                  StatesEffects.of(call.spec(), call::footprint, changes, found)
-                      .map(
-                          all ->
-                              all.stream()
-                                  // changed_when can report a change that the module has not made.
-                                  .filter(_ -> isUnknown || !changes.isEmpty())
-                                  .map(each -> shown(each, hidden || call.noLog()))
-                                  .distinct()
-                                  .toList()));
+          .flatMap(call ->
+              StatesEffects.of(call.spec(), call::footprint, changes, found)
+                  .map(all ->
+                      all.stream()
+                          // changed_when can report a change that the module has not made.
+                          .filter(_ -> isUnknown || !changes.isEmpty())
+                          .map(each -> shown(each, hidden || call.noLog()))
+                          .distinct()
+                          .toList()));
     }
 
     private List<HostEffect> removals(ModuleCall<?, ?> call, boolean hidden) {
@@ -401,10 +397,9 @@ public final class EventPublisher {
     private Optional<ResultCause> cause(Outcome outcome, boolean hidden) {
       return outcome
           .cause()
-          .or(
-              () ->
-                  Optional.of(ResultCause.of(ResultCause.Kind.OTHER))
-                      .filter(_ -> outcome.status() == Status.UNKNOWN))
+          .or(() ->
+              Optional.of(ResultCause.of(ResultCause.Kind.OTHER))
+                  .filter(_ -> outcome.status() == Status.UNKNOWN))
           .map(cause -> hidden || outcome.status() != Status.UNKNOWN ? cause.withoutWords() : cause)
           .map(cause -> cause.masked(redaction::apply, text -> maskedMessage(text, outcome)));
     }
@@ -425,9 +420,8 @@ public final class EventPublisher {
       return endingCall
           .or(() -> possibleCall)
           .filter(_ -> isChange || outcome.status() == Status.UNKNOWN)
-          .map(
-              call ->
-                  hidden || call.noLog() ? HIDDEN : DeclaredArguments.of(call, hasDiff, values));
+          .map(call ->
+              hidden || call.noLog() ? HIDDEN : DeclaredArguments.of(call, hasDiff, values));
     }
 
     /** A request that serves several tasks is charged to each by the time of its commands. */

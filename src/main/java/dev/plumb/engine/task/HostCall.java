@@ -207,12 +207,11 @@ record HostCall<S extends Record, T>(
       }
       target.addAsFacts(facts);
       // A call that was in sync has set some as variables.
-      facts.forEach(
-          (name, value) -> {
-            if (target.isSet(name)) {
-              target.set(name, value);
-            }
-          });
+      facts.forEach((name, value) -> {
+        if (target.isSet(name)) {
+          target.set(name, value);
+        }
+      });
     }
   }
 

@@ -41,12 +41,11 @@ public final class HostDifferences {
       how += changes.stream().map(Change::property).toList();
       on.probed(expected)
           .things()
-          .forEach(
-              (id, thing) -> {
-                if (thing.isAbsent()) {
-                  unwanted.add(id);
-                }
-              });
+          .forEach((id, thing) -> {
+            if (thing.isAbsent()) {
+              unwanted.add(id);
+            }
+          });
     }
     add(on.call().instance(), how);
   }

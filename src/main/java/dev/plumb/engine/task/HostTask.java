@@ -283,16 +283,15 @@ public final class HostTask {
     on.context()
         .preparer()
         .defect(on.task())
-        .ifPresent(
-            defect ->
-                on.context()
-                    .events()
-                    .warn(
-                        Diagnostic.warning(
-                            "Task cannot run",
-                            defect.place(),
-                            "An apply fails here if it reaches this task, after the changes before it. %s: %s"
-                                .formatted(defect.summary(), defect.detail()))));
+        .ifPresent(defect ->
+            on.context()
+                .events()
+                .warn(
+                    Diagnostic.warning(
+                        "Task cannot run",
+                        defect.place(),
+                        "An apply fails here if it reaches this task, after the changes before it. %s: %s"
+                            .formatted(defect.summary(), defect.detail()))));
   }
 
   /** Records that a successful call has effects on the run. */

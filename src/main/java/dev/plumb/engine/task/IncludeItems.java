@@ -59,11 +59,10 @@ final class IncludeItems {
       return preview(on, include, loop.label().get(), vars).map(text -> new Label(text.toString()));
     }
     return Optional.ofNullable(vars.get(loop.itemVar()))
-        .map(
-            item -> {
-              String name = name(item, index).toString();
-              return new Label(name, include.includesNoLog() ? name : item.toString());
-            });
+        .map(item -> {
+          String name = name(item, index).toString();
+          return new Label(name, include.includesNoLog() ? name : item.toString());
+        });
   }
 
   /** The other values of an item may be meant only for an inner task with {@code no_log}. */

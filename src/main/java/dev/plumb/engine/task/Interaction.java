@@ -119,22 +119,21 @@ record Interaction(HostCall<?, ?> onHost, boolean isProbe) implements Interactiv
         .target()
         .filter(
             _ -> call.instance().task().has(ModuleTrait.USES_OWN_HOST) && call.delegate().isEmpty())
-        .map(
-            target ->
-                Value.object(
-                    "transport",
-                    target.kind().name().toLowerCase(Locale.ROOT),
-                    "address",
-                    target.address(),
-                    "port",
-                    target.login().port(),
-                    "remote_user",
-                    target.login().user(),
-                    "key",
-                    target.login().keys().stream().findFirst(),
-                    "password",
-                    target.login().password().map(Secret::reveal),
-                    "become_user",
-                    call.runAs().user().map(UserName::value)));
+        .map(target ->
+            Value.object(
+                "transport",
+                target.kind().name().toLowerCase(Locale.ROOT),
+                "address",
+                target.address(),
+                "port",
+                target.login().port(),
+                "remote_user",
+                target.login().user(),
+                "key",
+                target.login().keys().stream().findFirst(),
+                "password",
+                target.login().password().map(Secret::reveal),
+                "become_user",
+                call.runAs().user().map(UserName::value)));
   }
 }

@@ -71,14 +71,10 @@ public final class InventoryUpdater {
         task.callsWithEffects().stream()
                 .noneMatch(earlier -> earlier.effects().equals(call.effects()))
             && call.effects().stream()
-                .anyMatch(
-                    effect ->
-                        effect instanceof Effect.AddHost(var name, var groups, var vars)
-                            && !has(
-                                now,
-                                name.map(HostName::new).orElse(task.host().name()),
-                                groups,
-                                vars));
+                .anyMatch(effect ->
+                    effect instanceof Effect.AddHost(var name, var groups, var vars)
+                        && !has(
+                            now, name.map(HostName::new).orElse(task.host().name()), groups, vars));
     return adds ? outcome.with(Status.CHANGED) : outcome;
   }
 

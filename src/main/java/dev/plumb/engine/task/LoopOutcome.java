@@ -40,23 +40,22 @@ final class LoopOutcome {
   static Optional<String> label(TaskOnHost on, int index, PreparedTask.Item item) {
     TaskInstance instance = on.instance();
     return item.item()
-        .map(
-            value -> {
-              Map<String, Value> loopVars =
-                  item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                      ? call.loopVars()
-                      : instance.loopVars(index, Optional.of(value));
-              try {
-                return instance
-                    .task()
-                    .loop()
-                    .flatMap(Loop::label)
-                    .map(label -> on.render(label, loopVars))
-                    .orElse(value);
-              } catch (BadInputException | UnknownValueException e) {
-                return value;
-              }
-            })
+        .map(value -> {
+          Map<String, Value> loopVars =
+              item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                  ? call.loopVars()
+                  : instance.loopVars(index, Optional.of(value));
+          try {
+            return instance
+                .task()
+                .loop()
+                .flatMap(Loop::label)
+                .map(label -> on.render(label, loopVars))
+                .orElse(value);
+          } catch (BadInputException | UnknownValueException e) {
+            return value;
+          }
+        })
         .map(Value::toString);
   }
 

@@ -74,11 +74,10 @@ public final class MissedTasks {
     return Stream.concat(tasks.stream(), handlers.stream().filter(notifications::isNotified))
         .distinct()
         .flatMap(task -> new UnknownVariables(task, Unknown.NAMED).speculate(task).items().stream())
-        .flatMap(
-            item ->
-                item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                    ? Stream.of(Canonical.text(call.spec()).split("[^\\w@.-]+"))
-                    : Stream.of())
+        .flatMap(item ->
+            item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                ? Stream.of(Canonical.text(call.spec()).split("[^\\w@.-]+"))
+                : Stream.of())
         .collect(Collectors.toSet());
   }
 
@@ -102,14 +101,13 @@ public final class MissedTasks {
 
   private boolean mayInclude(TaskInstance include, TaskInstance task, Unknown which) {
     return prepare(include, which).items().stream()
-        .anyMatch(
-            item ->
-                item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                    ? include.included(call).stream()
-                        .flatMap(List::stream)
-                        .flatMap(TaskInstance::withIncluded)
-                        .anyMatch(task::equals)
-                    : !(item instanceof PreparedTask.Item.Skipped));
+        .anyMatch(item ->
+            item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                ? include.included(call).stream()
+                    .flatMap(List::stream)
+                    .flatMap(TaskInstance::withIncluded)
+                    .anyMatch(task::equals)
+                : !(item instanceof PreparedTask.Item.Skipped));
   }
 
   /** What missed tasks may set, up to one task. */

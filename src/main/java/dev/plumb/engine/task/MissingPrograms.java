@@ -35,11 +35,10 @@ final class MissingPrograms {
                 NeedsPrograms.of(onHost.module(), call.spec(), state).stream(),
                 changes.stream()
                     .flatMap(change -> change.steps().stream())
-                    .flatMap(
-                        step ->
-                            step instanceof Step.Run(Command command)
-                                ? command.words().stream().limit(1)
-                                : Stream.empty()))
+                    .flatMap(step ->
+                        step instanceof Step.Run(Command command)
+                            ? command.words().stream().limit(1)
+                            : Stream.empty()))
             .filter(MissingPackages.OF_STEPS::contains)
             .filter(program -> !pending.mayHave(program))
             .distinct()

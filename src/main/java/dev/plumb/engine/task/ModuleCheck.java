@@ -114,12 +114,10 @@ final class ModuleCheck<S extends Record, T> {
         likely.ifPresent(this::addLocalFiles);
         // A file ends up with its whole new text, whatever earlier tasks do to it.
         Optional<Impact> whole =
-            likely.filter(
-                impact ->
-                    isReached
-                        && !impact.texts().isEmpty()
-                        && impact.texts().stream()
-                            .allMatch(text -> impact.writesWhole(text.path())));
+            likely.filter(impact ->
+                isReached
+                    && !impact.texts().isEmpty()
+                    && impact.texts().stream().allMatch(text -> impact.writesWhole(text.path())));
         return validations.add(onHost, whole.orElse(possible), whole.isPresent()).orElse(outcome);
       }
       if (planned.isPresent()) {
@@ -208,13 +206,12 @@ final class ModuleCheck<S extends Record, T> {
     return !pendingAnywhere
         ? Optional.empty()
         : questions.stream()
-            .flatMap(
-                question ->
-                    pending
-                        .findForQuery(question.arguments())
-                        .or(() -> pending.findForAnswer(question))
-                        .or(() -> pending.findForProgram(question.words()))
-                        .stream())
+            .flatMap(question ->
+                pending
+                    .findForQuery(question.arguments())
+                    .or(() -> pending.findForAnswer(question))
+                    .or(() -> pending.findForProgram(question.words()))
+                    .stream())
             .findFirst();
   }
 
@@ -394,15 +391,12 @@ final class ModuleCheck<S extends Record, T> {
               .findForChanges(impact, onPendingContent, assumed)
               .or(this::findForProbe)
               .map(dependency -> preview(unknownAfter(dependency), impact))
-              .orElseGet(
-                  () ->
-                      withResult(
-                          explained(
-                              recordPending(impact, true, onPendingContent),
-                              state,
-                              needed.expected()),
-                          state,
-                          needed.expected()));
+              .orElseGet(() ->
+                  withResult(
+                      explained(
+                          recordPending(impact, true, onPendingContent), state, needed.expected()),
+                      state,
+                      needed.expected()));
       case Plan.Action<T>(_, var verdict)
           when verdict == Plan.CheckVerdict.CHANGES && reportsNoChange(state) ->
           pending
@@ -416,13 +410,11 @@ final class ModuleCheck<S extends Record, T> {
                   .findForAction(impact, onPendingContent)
                   .or(this::findForProbe)
                   .map(dependency -> preview(unknownAfter(dependency), impact))
-                  .orElseGet(
-                      () ->
-                          withResult(
-                              recordAction(
-                                  impact, verdict == Plan.CheckVerdict.DUE, onPendingContent),
-                              state,
-                              state));
+                  .orElseGet(() ->
+                      withResult(
+                          recordAction(impact, verdict == Plan.CheckVerdict.DUE, onPendingContent),
+                          state,
+                          state));
       // A change on another host may bring what the plan waits for.
       case Plan.Waiting<T>(Step until, Diagnostic timeoutReason, boolean holdsNow) ->
           !Housekeeping.in(plan).isEmpty()
@@ -642,16 +634,10 @@ final class ModuleCheck<S extends Record, T> {
     task.outcomes().mayMake(impact.changes());
     return unknown.with(
         onHost.shown(impact).stream()
-            .map(
-                each ->
-                    new Change(
-                            each.property(),
-                            Change.UNKNOWN,
-                            each.after(),
-                            each.steps(),
-                            each.file())
-                        .describedAs(
-                            each.described().property(), Change.UNKNOWN, each.described().after()))
+            .map(each ->
+                new Change(each.property(), Change.UNKNOWN, each.after(), each.steps(), each.file())
+                    .describedAs(
+                        each.described().property(), Change.UNKNOWN, each.described().after()))
             .toList());
   }
 

@@ -293,9 +293,8 @@ final class ModuleRun<S extends Record, T> {
     return call.spec() instanceof FetchesNewest source
             && source
                     .fetched()
-                    .map(
-                        probe ->
-                            session.queryNow(RoundTrip.Cause.LAST_APPLIED, call.runAs(), probe))
+                    .map(probe ->
+                        session.queryNow(RoundTrip.Cause.LAST_APPLIED, call.runAs(), probe))
                     .orElse(null)
                 instanceof Reading.Observed<Findings>(Findings findings)
         ? findings

@@ -105,25 +105,23 @@ record Registration(TaskOnHost on) {
         .projections()
         .orElseThrow()
         .map()
-        .forEach(
-            (name, expression) -> {
-              try {
-                vars()
-                    .set(
-                        name,
-                        member(current, expression)
-                            .orElseGet(() -> on.render(template(expression), local)));
-              } catch (UnknownValueException | UnreachableException _) {
-                vars()
-                    .set(
-                        name,
-                        new Value.Unknown(
-                            "it is computed from an unknown result", expression.place()));
-              } catch (BadInputException e) {
-                vars().unset(name);
-                problems.addAll(e.diagnostics());
-              }
-            });
+        .forEach((name, expression) -> {
+          try {
+            vars()
+                .set(
+                    name,
+                    member(current, expression)
+                        .orElseGet(() -> on.render(template(expression), local)));
+          } catch (UnknownValueException | UnreachableException _) {
+            vars()
+                .set(
+                    name,
+                    new Value.Unknown("it is computed from an unknown result", expression.place()));
+          } catch (BadInputException e) {
+            vars().unset(name);
+            problems.addAll(e.diagnostics());
+          }
+        });
     return problems.stream().findFirst();
   }
 
@@ -134,9 +132,8 @@ record Registration(TaskOnHost on) {
         .projections()
         .orElseThrow()
         .map()
-        .forEach(
-            (name, expression) ->
-                local.put(name, member(current, expression).orElseGet(() -> template(expression))));
+        .forEach((name, expression) ->
+            local.put(name, member(current, expression).orElseGet(() -> template(expression))));
     local.put(Task.CURRENT, current);
     return local;
   }

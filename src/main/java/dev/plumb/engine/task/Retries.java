@@ -76,11 +76,10 @@ public final class Retries {
       on.task()
           .loop()
           .flatMap(Loop::pause)
-          .ifPresent(
-              pause -> {
-                on.context().executor().pause(seconds(pause, Map.of()));
-                on.context().sessions().noteWait();
-              });
+          .ifPresent(pause -> {
+            on.context().executor().pause(seconds(pause, Map.of()));
+            on.context().sessions().noteWait();
+          });
     }
   }
 

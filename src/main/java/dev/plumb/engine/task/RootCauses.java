@@ -32,20 +32,19 @@ public final class RootCauses {
     for (HostRun host : hosts) {
       host.unknowns()
           .consequences()
-          .forEach(
-              (cause, tasks) -> {
-                if (cause.task().changedWhen().isPresent() || !tasks.equals(Set.of(cause))) {
-                  String entry =
-                      ProbeOptions.entryFor(
-                          cause.task(),
-                          Stream.concat(
-                              cause.play().tasks().stream(),
-                              host.unknowns().consequences().keySet().stream()
-                                  .map(TaskInstance::task)));
-                  commands.putIfAbsent(entry, cause.task());
-                  unknown.computeIfAbsent(entry, _ -> new HashSet<>()).addAll(tasks);
-                }
-              });
+          .forEach((cause, tasks) -> {
+            if (cause.task().changedWhen().isPresent() || !tasks.equals(Set.of(cause))) {
+              String entry =
+                  ProbeOptions.entryFor(
+                      cause.task(),
+                      Stream.concat(
+                          cause.play().tasks().stream(),
+                          host.unknowns().consequences().keySet().stream()
+                              .map(TaskInstance::task)));
+              commands.putIfAbsent(entry, cause.task());
+              unknown.computeIfAbsent(entry, _ -> new HashSet<>()).addAll(tasks);
+            }
+          });
     }
     if (unknown.isEmpty()) {
       return Optional.empty();
@@ -53,17 +52,16 @@ public final class RootCauses {
     StringBuilder detail =
         new StringBuilder(
             "The check did not run these commands. Add those that only read to plumb.yml; give the others \"creates\" or \"unless\":\n    read_only_tasks:");
-    unknown.forEach(
-        (entry, tasks) -> {
-          Task command = Objects.requireNonNull(commands.get(entry));
-          detail.append(
-              "\n      - '%s'  # %s, %d unknown%s"
-                  .formatted(
-                      entry.replace("'", "''"),
-                      command.location().place(),
-                      tasks.size(),
-                      command.neverChanges() ? "" : "; may change the host"));
-        });
+    unknown.forEach((entry, tasks) -> {
+      Task command = Objects.requireNonNull(commands.get(entry));
+      detail.append(
+          "\n      - '%s'  # %s, %d unknown%s"
+              .formatted(
+                  entry.replace("'", "''"),
+                  command.location().place(),
+                  tasks.size(),
+                  command.neverChanges() ? "" : "; may change the host"));
+    });
     return Optional.of(Diagnostic.warning(SUMMARY, Place.NONE, detail.toString()));
   }
 
@@ -80,14 +78,13 @@ public final class RootCauses {
             .flatMap(host -> host.unknowns().notRun().stream())
             .filter(instance -> isPlan || !instance.isHandler())
             .map(TaskInstance::task)
-            .filter(
-                task ->
-                    task.neverChanges()
-                        && task.register().isEmpty()
-                        && (isPlan
-                            || (task.location().role().isPresent()
-                                && AnsibleRule.UNCHECKED_COMMANDS_ARE_NAMED.appliesTo(
-                                    task.language()))))
+            .filter(task ->
+                task.neverChanges()
+                    && task.register().isEmpty()
+                    && (isPlan
+                        || (task.location().role().isPresent()
+                            && AnsibleRule.UNCHECKED_COMMANDS_ARE_NAMED.appliesTo(
+                                task.language()))))
             .map(task -> "\n    %s (%s)".formatted(task.name(), task.location().place()))
             .distinct()
             .toList();

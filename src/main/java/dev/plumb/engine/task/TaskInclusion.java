@@ -47,11 +47,8 @@ public record TaskInclusion(TaskInstance.Included included, List<HostRun> hosts)
   public static Map<HostRun, List<TaskInstance>> byHost(List<TaskInclusion> inclusions) {
     Map<HostRun, List<TaskInstance>> tasks = new LinkedHashMap<>();
     for (TaskInclusion each : inclusions) {
-      each.hosts.forEach(
-          host ->
-              tasks
-                  .computeIfAbsent(host, _ -> new ArrayList<>())
-                  .addAll(each.included.instances()));
+      each.hosts.forEach(host ->
+          tasks.computeIfAbsent(host, _ -> new ArrayList<>()).addAll(each.included.instances()));
     }
     return tasks;
   }

@@ -40,11 +40,8 @@ public record TaskOnHost(TaskInstance instance, HostRun host, TaskContext contex
   /** Returns the scalars of a value, each rendered or else as written. */
   List<String> knownTexts(Value written, Map<String, Value> local) {
     List<String> texts = new ArrayList<>();
-    written.forEachScalar(
-        each ->
-            renderIfKnown(each, local)
-                .orElse(each)
-                .forEachScalar(part -> texts.add(part.toString())));
+    written.forEachScalar(each ->
+        renderIfKnown(each, local).orElse(each).forEachScalar(part -> texts.add(part.toString())));
     return texts;
   }
 }

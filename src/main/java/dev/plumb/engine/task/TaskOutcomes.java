@@ -161,11 +161,10 @@ public final class TaskOutcomes {
 
   /** Applies a failure to other hosts, such as those on whose behalf the task ran. */
   public void shareFailure(List<HostRun> others) {
-    failure.ifPresent(
-        end ->
-            others.stream()
-                .filter(other -> !other.equals(on.host()))
-                .forEach(other -> other.shareFailure(on.instance(), end)));
+    failure.ifPresent(end ->
+        others.stream()
+            .filter(other -> !other.equals(on.host()))
+            .forEach(other -> other.shareFailure(on.instance(), end)));
   }
 
   /** Publishes the end, and registers the result for later tasks. */

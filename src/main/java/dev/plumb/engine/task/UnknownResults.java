@@ -192,13 +192,12 @@ public final class UnknownResults {
     blocks
         .get()
         .recordPossibleFailure(instance.task().location().blocks())
-        .ifPresent(
-            block -> {
-              PossibleFailure failure =
-                  possibleFailures.computeIfAbsent(block, _ -> new PossibleFailure());
-              failure.causes.addAll(causes);
-              failure.setLater.addAll(List.of(RunVars.FAILED_TASK, RunVars.FAILED_RESULT));
-            });
+        .ifPresent(block -> {
+          PossibleFailure failure =
+              possibleFailures.computeIfAbsent(block, _ -> new PossibleFailure());
+          failure.causes.addAll(causes);
+          failure.setLater.addAll(List.of(RunVars.FAILED_TASK, RunVars.FAILED_RESULT));
+        });
   }
 
   private Set<TaskInstance> causes(TaskInstance instance) {

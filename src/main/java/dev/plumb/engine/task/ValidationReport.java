@@ -50,11 +50,10 @@ final class ValidationReport {
 
   /** Lets a verdict take the place of a result that was open. */
   synchronized void replace(ValidatorVerdict verdict, TaskContext context) {
-    entries.removeIf(
-        entry ->
-            entry.title().equals(verdict.title())
-                && entry.result().host().equals(verdict.source().host())
-                && entry.result().result() != ValidationResult.Kind.FAILED);
+    entries.removeIf(entry ->
+        entry.title().equals(verdict.title())
+            && entry.result().host().equals(verdict.source().host())
+            && entry.result().result() != ValidationResult.Kind.FAILED);
     add(verdict, context);
   }
 
@@ -89,28 +88,27 @@ final class ValidationReport {
                 Collectors.groupingBy(
                     verdict -> verdict.source().task(), LinkedHashMap::new, Collectors.toList()));
     Set<HostRun> failed = new LinkedHashSet<>();
-    byTask.forEach(
-        (instance, ofTask) -> {
+    byTask.forEach((instance, ofTask) -> {
+      context
+          .events()
+          .publish(
+              new Event.TaskStarted(
+                  ofTask.getFirst().source().name(),
+                  instance.task().module(),
+                  instance.task().location().place()));
+      for (ValidatorVerdict verdict : ofTask) {
+        if (verdict.result() == ValidationResult.Kind.FAILED) {
+          Source source = verdict.source();
+          HostRun host = hosts.apply(source.host());
           context
               .events()
-              .publish(
-                  new Event.TaskStarted(
-                      ofTask.getFirst().source().name(),
-                      instance.task().module(),
-                      instance.task().location().place()));
-          for (ValidatorVerdict verdict : ofTask) {
-            if (verdict.result() == ValidationResult.Kind.FAILED) {
-              Source source = verdict.source();
-              HostRun host = hosts.apply(source.host());
-              context
-                  .events()
-                  .taskEvents(source.task(), source.name(), host, List.of())
-                  .ended(failure.apply(verdict), Excuse.NONE, source.hidden());
-              host.count(Status.FAILED, Excuse.NONE);
-              failed.add(host);
-            }
-          }
-        });
+              .taskEvents(source.task(), source.name(), host, List.of())
+              .ended(failure.apply(verdict), Excuse.NONE, source.hidden());
+          host.count(Status.FAILED, Excuse.NONE);
+          failed.add(host);
+        }
+      }
+    });
     return List.copyOf(failed);
   }
 

@@ -136,14 +136,13 @@ public final class Validations {
     if (!isEnabled) {
       if (task.context().mode().check()) {
         FutureHost.validatorsOf(impact)
-            .forEach(
-                title ->
-                    report.add(
-                        task.host().name(),
-                        title,
-                        onHost.call().noLog(),
-                        ValidationResult.Kind.SKIPPED,
-                        ""));
+            .forEach(title ->
+                report.add(
+                    task.host().name(),
+                    title,
+                    onHost.call().noLog(),
+                    ValidationResult.Kind.SKIPPED,
+                    ""));
       }
       return Optional.empty();
     }

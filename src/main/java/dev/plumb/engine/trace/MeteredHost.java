@@ -260,13 +260,12 @@ public final class MeteredHost implements RemoteHost {
     boolean needsText = tracing.needsText();
     List<RoundTrip.Execution> commands =
         ran.stream()
-            .map(
-                each ->
-                    new RoundTrip.Execution(
-                        each.isStep(),
-                        each.call().map(call -> source(call.instance())),
-                        each.time(),
-                        needsText ? Optional.of(each.text().get()) : Optional.empty()))
+            .map(each ->
+                new RoundTrip.Execution(
+                    each.isStep(),
+                    each.call().map(call -> source(call.instance())),
+                    each.time(),
+                    needsText ? Optional.of(each.text().get()) : Optional.empty()))
             .toList();
     Optional<TaskInstance> task =
         switch (why.cause()) {

@@ -126,12 +126,11 @@ final class BatchEntries {
         .map(ProbedCall::undoScope)
         .filter(each -> each.paths().size() <= UndoRecorder.MAX_ENTRIES)
         // An undo would ask another daemon.
-        .filter(
-            each ->
-                !call.module().name().startsWith("docker_")
-                    || Collections.disjoint(
-                        call.environment().keySet(), Set.of("DOCKER_HOST", "DOCKER_CONTEXT"))
-                    || each.things().isEmpty())
+        .filter(each ->
+            !call.module().name().startsWith("docker_")
+                || Collections.disjoint(
+                    call.environment().keySet(), Set.of("DOCKER_HOST", "DOCKER_CONTEXT"))
+                || each.things().isEmpty())
         .orElse(UndoScope.IMPOSSIBLE);
   }
 
@@ -231,10 +230,9 @@ final class BatchEntries {
       // The log of a delegate also has the changes of other hosts.
       call.delegate()
           .filter(other -> !other.equals(host))
-          .ifPresent(
-              other ->
-                  lasting.add(
-                      host, call, redaction.apply("\"%s\" on %s".formatted(task.name(), other))));
+          .ifPresent(other ->
+              lasting.add(
+                  host, call, redaction.apply("\"%s\" on %s".formatted(task.name(), other))));
     }
     if (scope.hasContainers() && scope.complete()) {
       // A new image may have migrated its data.
@@ -252,10 +250,9 @@ final class BatchEntries {
         : applied.hasSecret(recorded)
             || !call.instance().task().inherited().options().diff().orElse(true)
             || scope.paths().stream()
-                .anyMatch(
-                    use ->
-                        List.of(PathUse.Access.CREATES, PathUse.Access.REMOVES, PathUse.Access.LINK)
-                            .contains(use.access()));
+                .anyMatch(use ->
+                    List.of(PathUse.Access.CREATES, PathUse.Access.REMOVES, PathUse.Access.LINK)
+                        .contains(use.access()));
   }
 
   /** Notes where the new contents come from, so that an undo deletes no only copy. */
@@ -273,26 +270,23 @@ final class BatchEntries {
     for (PathUse source : call.footprint().paths()) {
       if (source.access() == PathUse.Access.READS) {
         scope.paths().stream()
-            .filter(
-                use ->
-                    use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.CREATES)
-            .forEach(
-                use ->
-                    log.add(
-                        UndoLog.WRITTEN,
-                        "",
-                        UndoLog.COPY_OF,
-                        use.path().value(),
-                        source.path().value()));
+            .filter(use ->
+                use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.CREATES)
+            .forEach(use ->
+                log.add(
+                    UndoLog.WRITTEN,
+                    "",
+                    UndoLog.COPY_OF,
+                    use.path().value(),
+                    source.path().value()));
       }
     }
     if (call.spec() instanceof MakesOnlyCopy || (onlyWrites && applied.hasSecret(recorded))) {
       scope.paths().stream()
-          .filter(
-              use ->
-                  use.access() == PathUse.Access.CREATES
-                      || (use.access() == PathUse.Access.WRITES
-                          && call.spec() instanceof MakesOnlyCopy))
+          .filter(use ->
+              use.access() == PathUse.Access.CREATES
+                  || (use.access() == PathUse.Access.WRITES
+                      && call.spec() instanceof MakesOnlyCopy))
           .forEach(use -> log.add(UndoLog.WRITTEN, "", UndoLog.NEW_KEY, use.path().value()));
     }
   }

@@ -101,16 +101,13 @@ public final class DueComparisons {
     List<Due> found = new ArrayList<>();
     applied
         .due(hosts)
-        .forEach(
-            (owner, names) ->
-                names.stream()
-                    .filter(
-                        name ->
-                            isOfProject(name, owner)
-                                && !name.startsWith(applied.author().run() + "."))
-                    .map(name -> new Kept(owner, name))
-                    .filter(seen::add)
-                    .forEach(kept -> read(kept, warn).ifPresent(found::add)));
+        .forEach((owner, names) ->
+            names.stream()
+                .filter(name ->
+                    isOfProject(name, owner) && !name.startsWith(applied.author().run() + "."))
+                .map(name -> new Kept(owner, name))
+                .filter(seen::add)
+                .forEach(kept -> read(kept, warn).ifPresent(found::add)));
     found.sort(Comparator.comparing((Due due) -> due.run().id()).reversed());
     return found;
   }

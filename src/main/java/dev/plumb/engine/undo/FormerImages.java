@@ -64,12 +64,11 @@ final class FormerImages {
     String line = RepeatedSteps.line(call);
     return line.contains("docker")
         && SimpleCommand.in(List.of(line + "\n")).stream()
-            .anyMatch(
-                command ->
-                    command.program().orElse("").matches("docker(-compose)?")
-                        && !Collections.disjoint(
-                            command.words(),
-                            List.of("build", "--build", "bake", "pull", "load", "import", "tag")));
+            .anyMatch(command ->
+                command.program().orElse("").matches("docker(-compose)?")
+                    && !Collections.disjoint(
+                        command.words(),
+                        List.of("build", "--build", "bake", "pull", "load", "import", "tag")));
   }
 
   private static Step holding(ModuleCall<?, ?> call) {

@@ -144,11 +144,9 @@ public final class HostLogs {
               .filter(
                   each -> each.directory().endsWith("/" + run.directory(session)) && read.add(each))
               .toList();
-      more.forEach(
-          each ->
-              ask(each.as(), READ.command(each.directory()))
-                  .ifPresent(
-                      text -> logs.put(each.as(), UndoLog.read(text, each.directory(), diff))));
+      more.forEach(each ->
+          ask(each.as(), READ.command(each.directory()))
+              .ifPresent(text -> logs.put(each.as(), UndoLog.read(text, each.directory(), diff))));
     } while (!more.isEmpty());
     OnlyCopies.keep(logs, this::gone);
     return logs;
@@ -167,27 +165,24 @@ public final class HostLogs {
     all().stream()
         .filter(Stored::hasState)
         .collect(Collectors.groupingBy(Stored::as))
-        .forEach(
-            (as, own) -> {
-              Probe<List<String>> texts =
-                  Probe.all(
-                      own.stream()
-                          .map(each -> Probe.output(READ.command(each.directory())))
-                          .toList());
-              if (session.queryNow(RoundTrip.Cause.LAST_APPLIED, as, texts)
-                  instanceof Reading.Observed<List<String>>(var logs)) {
-                for (int i = 0; i < own.size(); i++) {
-                  Set<String> ofRun =
-                      changes.computeIfAbsent(own.get(i).run().id(), _ -> new LinkedHashSet<>());
-                  UndoOrder.of(Map.of(as, UndoLog.read(logs.get(i), own.get(i).directory(), false)))
-                      .reversed()
-                      .stream()
-                      .filter(call -> call.repeated().isEmpty())
-                      .forEach(
-                          call -> ofRun.add(call.isHidden() ? "(hidden)" : call.item().describe()));
-                }
-              }
-            });
+        .forEach((as, own) -> {
+          Probe<List<String>> texts =
+              Probe.all(
+                  own.stream().map(each -> Probe.output(READ.command(each.directory()))).toList());
+          if (session.queryNow(RoundTrip.Cause.LAST_APPLIED, as, texts)
+              instanceof Reading.Observed<List<String>>(var logs)) {
+            for (int i = 0; i < own.size(); i++) {
+              Set<String> ofRun =
+                  changes.computeIfAbsent(own.get(i).run().id(), _ -> new LinkedHashSet<>());
+              UndoOrder.of(Map.of(as, UndoLog.read(logs.get(i), own.get(i).directory(), false)))
+                  .reversed()
+                  .stream()
+                  .filter(call -> call.repeated().isEmpty())
+                  .forEach(
+                      call -> ofRun.add(call.isHidden() ? "(hidden)" : call.item().describe()));
+            }
+          }
+        });
     return changes;
   }
 

@@ -74,11 +74,10 @@ public final class LastingChanges {
             || call.module().name().matches("(postgresql|mysql)_.*")
             || footprint.reach() == Footprint.Reach.INSTALLS_PACKAGES
             || footprint.resources().stream()
-                .anyMatch(
-                    use ->
-                        use.manages()
-                            && List.of(Resource.PACKAGE, Resource.USER, Resource.GROUP)
-                                .contains(use.resource().kind())));
+                .anyMatch(use ->
+                    use.manages()
+                        && List.of(Resource.PACKAGE, Resource.USER, Resource.GROUP)
+                            .contains(use.resource().kind())));
   }
 
   /**

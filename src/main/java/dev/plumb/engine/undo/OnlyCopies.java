@@ -64,9 +64,8 @@ final class OnlyCopies {
       if (!copies.unsaved.isEmpty()) {
         copies.files.stream()
             .filter(OnlyCopies::hasContentOfHost)
-            .forEach(
-                file ->
-                    copies.keep(file.path(), "which may have the only copy of what was not saved"));
+            .forEach(file ->
+                copies.keep(file.path(), "which may have the only copy of what was not saved"));
         logs.forEach((as, log) -> copies.judgeLinks(log, paths -> gone.apply(as, paths)));
       }
       logs.forEach((as, log) -> copies.judgeSources(log, paths -> gone.apply(as, paths)));

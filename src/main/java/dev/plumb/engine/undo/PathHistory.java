@@ -130,45 +130,42 @@ final class PathHistory {
 
   /** Adds the paths that differ from their first state, and describes those that cannot return. */
   void collect(Set<String> written, boolean diff, List<UndoLog.Item> items, Set<String> stays) {
-    entries.forEach(
-        (name, entry) -> {
-          if (lost.containsKey(name)
-              || (!entry.isOpen() && entry.after().matches(entry.before()))) {
-            return;
-          }
-          if (entry.before().isSpecial()) {
-            stays.add(name + ", a special file");
-          } else if (parents(name).noneMatch(lost::containsKey) || entry.before().mode() != 0) {
-            items.add(
-                new UndoLog.Item(
-                    entry.position(),
-                    new FormerFile(
-                        name,
-                        entry.before(),
-                        Optional.of(entry.after()).filter(_ -> !entry.isOpen()),
-                        written,
-                        Set.of(),
-                        diff && !secret.contains(name),
-                        Optional.empty()),
-                    secret.contains(name)));
-          }
-        });
+    entries.forEach((name, entry) -> {
+      if (lost.containsKey(name) || (!entry.isOpen() && entry.after().matches(entry.before()))) {
+        return;
+      }
+      if (entry.before().isSpecial()) {
+        stays.add(name + ", a special file");
+      } else if (parents(name).noneMatch(lost::containsKey) || entry.before().mode() != 0) {
+        items.add(
+            new UndoLog.Item(
+                entry.position(),
+                new FormerFile(
+                    name,
+                    entry.before(),
+                    Optional.of(entry.after()).filter(_ -> !entry.isOpen()),
+                    written,
+                    Set.of(),
+                    diff && !secret.contains(name),
+                    Optional.empty()),
+                secret.contains(name)));
+      }
+    });
     edited.forEach(name -> stays.add(UndoLog.editedMeanwhile(name)));
-    lost.forEach(
-        (name, why) ->
-            stays.add(
-                name
-                    + switch (why) {
-                      case "size" ->
-                          ", which exceeded the limit of "
-                              + UndoRecorder.MAX_MEBIBYTES
-                              + " MiB for a run";
-                      case "entries" ->
-                          ", which has more than "
-                              + UndoRecorder.MAX_ENTRIES
-                              + " entries, or control characters in a name";
-                      case "space" -> ", of which no copy could be written";
-                      default -> ", which could not be read safely";
-                    }));
+    lost.forEach((name, why) ->
+        stays.add(
+            name
+                + switch (why) {
+                  case "size" ->
+                      ", which exceeded the limit of "
+                          + UndoRecorder.MAX_MEBIBYTES
+                          + " MiB for a run";
+                  case "entries" ->
+                      ", which has more than "
+                          + UndoRecorder.MAX_ENTRIES
+                          + " entries, or control characters in a name";
+                  case "space" -> ", of which no copy could be written";
+                  default -> ", which could not be read safely";
+                }));
   }
 }

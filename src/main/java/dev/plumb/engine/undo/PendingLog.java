@@ -50,10 +50,9 @@ final class PendingLog {
     return !hasPaths
         && former.values().stream().anyMatch(each -> each.kind().equals(UndoScope.CONTAINERS))
         && former.values().stream()
-            .allMatch(
-                each ->
-                    each.kind().equals(UndoScope.REPEATED)
-                        || each.value().equals(saved.get(each.id())));
+            .allMatch(each ->
+                each.kind().equals(UndoScope.REPEATED)
+                    || each.value().equals(saved.get(each.id())));
   }
 
   void add(String... words) {

@@ -28,19 +28,16 @@ public record SavedVariables(SortedMap<String, String> texts) {
 
   public static SavedVariables of(Map<String, Value> variables, Redaction redaction) {
     SortedMap<String, String> texts = new TreeMap<>();
-    variables.forEach(
-        (name, value) -> {
-          if (isRepeatable(name)) {
-            String text = isPlain(value) ? JsonWriter.write(Value.object("v", value)) : "";
-            texts.put(
-                name,
-                text.length() > MAX_LENGTH
-                        || redaction.hasSecret(text)
-                        || text.contains(Secret.MASK)
-                    ? ""
-                    : text);
-          }
-        });
+    variables.forEach((name, value) -> {
+      if (isRepeatable(name)) {
+        String text = isPlain(value) ? JsonWriter.write(Value.object("v", value)) : "";
+        texts.put(
+            name,
+            text.length() > MAX_LENGTH || redaction.hasSecret(text) || text.contains(Secret.MASK)
+                ? ""
+                : text);
+      }
+    });
     return new SavedVariables(texts);
   }
 
@@ -79,12 +76,11 @@ public record SavedVariables(SortedMap<String, String> texts) {
   /** Returns those that an undo can take over. */
   public Map<String, Value> values() {
     Map<String, Value> values = new TreeMap<>();
-    texts.forEach(
-        (name, text) ->
-            JsonReader.readObject(text)
-                .flatMap(object -> object.get("v"))
-                .filter(SavedVariables::isPlain)
-                .ifPresent(value -> values.put(name, value)));
+    texts.forEach((name, text) ->
+        JsonReader.readObject(text)
+            .flatMap(object -> object.get("v"))
+            .filter(SavedVariables::isPlain)
+            .ifPresent(value -> values.put(name, value)));
     return values;
   }
 

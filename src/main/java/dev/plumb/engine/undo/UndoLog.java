@@ -222,22 +222,20 @@ public record UndoLog(
 
     void keepIrreplaceable() {
       boolean othersStay = !log.stays.isEmpty();
-      log.keep(
-          file ->
-              Optional.ofNullable(irreplaceable.get(file.path()))
-                  .filter(kind -> kind.equals(ONLY_COPY) || (kind.equals(NEW_KEY) && othersStay))
-                  .map(_ -> file.path() + ", whose content cannot be made again"));
+      log.keep(file ->
+          Optional.ofNullable(irreplaceable.get(file.path()))
+              .filter(kind -> kind.equals(ONLY_COPY) || (kind.equals(NEW_KEY) && othersStay))
+              .map(_ -> file.path() + ", whose content cannot be made again"));
     }
 
     UndoLog end(boolean diff) {
-      before.forEach(
-          (id, first) -> {
-            Thing left = after.getOrDefault(id, first.getValue());
-            if (!left.value().equals(first.getValue().value())) {
-              log.items.add(
-                  new Item(first.getKey(), new Restoration.OfThing(left, first.getValue()), false));
-            }
-          });
+      before.forEach((id, first) -> {
+        Thing left = after.getOrDefault(id, first.getValue());
+        if (!left.value().equals(first.getValue().value())) {
+          log.items.add(
+              new Item(first.getKey(), new Restoration.OfThing(left, first.getValue()), false));
+        }
+      });
       log.handlers
           .values()
           .forEach(all -> all.removeIf(each -> notAgain.contains(HandlerMarkers.name(each))));

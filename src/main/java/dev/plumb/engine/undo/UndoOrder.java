@@ -36,15 +36,12 @@ public final class UndoOrder {
 
   public static List<RestoreCall> of(Map<RunAs, UndoLog> logs) {
     List<Map.Entry<UndoLog.Position, RestoreCall>> all = new ArrayList<>();
-    logs.forEach(
-        (as, log) ->
-            log.items()
-                .forEach(
-                    item ->
-                        all.add(
-                            Map.entry(
-                                item.position(),
-                                new RestoreCall(as, item.restoration(), item.secret())))));
+    logs.forEach((as, log) ->
+        log.items()
+            .forEach(item ->
+                all.add(
+                    Map.entry(
+                        item.position(), new RestoreCall(as, item.restoration(), item.secret())))));
     all.sort(
         Map.Entry.comparingByKey(
             Comparator.comparingLong(UndoLog.Position::batch)
@@ -105,22 +102,20 @@ public final class UndoOrder {
     }
     PathHistory.parents(file.path())
         .flatMap(parent -> Stream.ofNullable(paths.get(parent)))
-        .filter(
-            parent ->
-                file(parent).before().isDirectory()
-                    && !file(parent).after().map(FileState::isDirectory).orElse(false))
+        .filter(parent ->
+            file(parent).before().isDirectory()
+                && !file(parent).after().map(FileState::isDirectory).orElse(false))
         .forEach(this::add);
     Set<String> emptied = new HashSet<>();
     if (!file.before().isDirectory()) {
       paths
           .subMap(file.path() + "/", file.path() + "0")
-          .forEach(
-              (below, position) -> {
-                add(position);
-                if (file(position).before().mode() == 0) {
-                  emptied.add(below.substring(file.path().length() + 1));
-                }
-              });
+          .forEach((below, position) -> {
+            add(position);
+            if (file(position).before().mode() == 0) {
+              emptied.add(below.substring(file.path().length() + 1));
+            }
+          });
     }
     ordered.add(
         new RestoreCall(

@@ -316,12 +316,10 @@ public final class UndoRecorder {
     if (log != null && run.isPresent()) {
       synchronized (log) {
         before.undoScope(changes, after).things().stream()
-            .map(
-                each ->
-                    each.before().kind().equals(UndoScope.CONTAINERS)
-                            && after.equals(before.state())
-                        ? each.before()
-                        : each.after())
+            .map(each ->
+                each.before().kind().equals(UndoScope.CONTAINERS) && after.equals(before.state())
+                    ? each.before()
+                    : each.after())
             .filter(thing -> log.saved.containsKey(thing.id()))
             .forEach(log::leave);
       }
@@ -360,12 +358,11 @@ public final class UndoRecorder {
   /** Returns the logs to which the tasks of a host have written. */
   public List<UndoLog.Pointer> references(HostName host) {
     return byHost.getOrDefault(host, Set.of()).stream()
-        .map(
-            log ->
-                new UndoLog.Pointer(
-                    log.id,
-                    log.owner.session().target().map(target -> target.host().value()).orElse(""),
-                    log.owner.as().user().map(UserName::value).orElse("")))
+        .map(log ->
+            new UndoLog.Pointer(
+                log.id,
+                log.owner.session().target().map(target -> target.host().value()).orElse(""),
+                log.owner.as().user().map(UserName::value).orElse("")))
         .toList();
   }
 
@@ -387,29 +384,27 @@ public final class UndoRecorder {
       synchronized (log) {
         end.apply(log.hosts)
             .filter(_ -> !log.hosts.isEmpty())
-            .ifPresent(
-                how ->
-                    steps.put(
-                        log.owner,
-                        log.images.after(
-                            how,
-                            new Step.Run(
-                                END.command(
-                                        run().directory(log.owner.session()),
-                                        how.name().toLowerCase(Locale.ROOT),
-                                        Long.toString(hosts),
-                                        isWholeRun && run().undoes().isEmpty() && log.isIdle()
-                                            ? "empty"
-                                            : "")
-                                    .withInput(Bytes.utf8(text(log)))))));
+            .ifPresent(how ->
+                steps.put(
+                    log.owner,
+                    log.images.after(
+                        how,
+                        new Step.Run(
+                            END.command(
+                                    run().directory(log.owner.session()),
+                                    how.name().toLowerCase(Locale.ROOT),
+                                    Long.toString(hosts),
+                                    isWholeRun && run().undoes().isEmpty() && log.isIdle()
+                                        ? "empty"
+                                        : "")
+                                .withInput(Bytes.utf8(text(log)))))));
       }
     }
-    lastSteps.forEach(
-        (owner, more) ->
-            steps.merge(
-                owner,
-                List.copyOf(more),
-                (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
+    lastSteps.forEach((owner, more) ->
+        steps.merge(
+            owner,
+            List.copyOf(more),
+            (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
     lastSteps.clear();
     return steps;
   }
@@ -425,11 +420,9 @@ public final class UndoRecorder {
     new HostLogs(session)
         .all().stream()
             .filter(each -> each.run().id().equals(run().id()))
-            .forEach(
-                each ->
-                    logs.computeIfAbsent(
-                            new DriftTracker.Owner(session, each.as()), PendingLog::new)
-                        .hosts
-                        .add(host));
+            .forEach(each ->
+                logs.computeIfAbsent(new DriftTracker.Owner(session, each.as()), PendingLog::new)
+                    .hosts
+                    .add(host));
   }
 }

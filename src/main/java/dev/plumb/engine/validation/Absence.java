@@ -41,19 +41,15 @@ final class Absence {
     return gaps.stream()
         .filter(this::declaresIt)
         .findFirst()
-        .or(
-            () ->
-                gaps.reversed().stream()
-                    .filter(
-                        gap ->
-                            gap.kind() == Gap.Kind.PACKAGE
-                                && output.strip().endsWith(": not found"))
-                    .findFirst())
-        .or(
-            () ->
-                gaps.reversed().stream()
-                    .filter(gap -> missesSomething() && mayBringAnything(gap))
-                    .findFirst());
+        .or(() ->
+            gaps.reversed().stream()
+                .filter(
+                    gap -> gap.kind() == Gap.Kind.PACKAGE && output.strip().endsWith(": not found"))
+                .findFirst())
+        .or(() ->
+            gaps.reversed().stream()
+                .filter(gap -> missesSomething() && mayBringAnything(gap))
+                .findFirst());
   }
 
   /** Returns the errors that are no absence, of a validator that goes on after an error. */

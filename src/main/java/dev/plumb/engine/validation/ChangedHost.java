@@ -112,13 +112,11 @@ public final class ChangedHost {
       }
     }
     List<ChangedFile> files = new ArrayList<>();
-    paths.forEach(
-        (path, access) ->
-            KnownProgram.validatorsOf(source, path.value())
-                .flatMap(validator -> select.apply(validator).stream())
-                .forEach(
-                    validator ->
-                        files.add(new ChangedFile(validator, path, access, impact.creates(path)))));
+    paths.forEach((path, access) ->
+        KnownProgram.validatorsOf(source, path.value())
+            .flatMap(validator -> select.apply(validator).stream())
+            .forEach(validator ->
+                files.add(new ChangedFile(validator, path, access, impact.creates(path)))));
     return files;
   }
 
@@ -306,11 +304,9 @@ public final class ChangedHost {
             .map(ChangedFile::path)
             .toList();
     if (open.files.stream()
-        .anyMatch(
-            file ->
-                file.isSubject()
-                    || (file.access() != PathUse.Access.DIRECTORY
-                        && !created.contains(file.path())))) {
+        .anyMatch(file ->
+            file.isSubject()
+                || (file.access() != PathUse.Access.DIRECTORY && !created.contains(file.path())))) {
       return Optional.empty();
     }
     Source source = open.validator().source();

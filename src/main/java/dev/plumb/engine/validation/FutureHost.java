@@ -203,14 +203,13 @@ public final class FutureHost {
       program
           .subjectOf(path)
           .map(subject -> program.validator(source, subject, List.of()))
-          .ifPresent(
-              validator -> {
-                if (isWritten) {
-                  usual.put(validator.title(), validator);
-                } else if (!program.isForOneFile()) {
-                  usual.putIfAbsent(validator.title(), validator);
-                }
-              });
+          .ifPresent(validator -> {
+            if (isWritten) {
+              usual.put(validator.title(), validator);
+            } else if (!program.isForOneFile()) {
+              usual.putIfAbsent(validator.title(), validator);
+            }
+          });
     }
   }
 
@@ -226,11 +225,10 @@ public final class FutureHost {
 
   private List<String> filesOfSshd() {
     return entries.stream()
-        .flatMap(
-            entry ->
-                entry instanceof Edit edit && edit.operation() == ViewEntry.Operation.WRITE
-                    ? Stream.of(edit.path().value())
-                    : Stream.empty())
+        .flatMap(entry ->
+            entry instanceof Edit edit && edit.operation() == ViewEntry.Operation.WRITE
+                ? Stream.of(edit.path().value())
+                : Stream.empty())
         .filter(OF_SSHD.asMatchPredicate())
         .distinct()
         .toList();
@@ -306,22 +304,20 @@ public final class FutureHost {
     }
     Set<Object> rejected = new HashSet<>();
     run(waiting, false)
-        .forEach(
-            (number, verdict) -> {
-              Validator validator = (Validator) entries.get(number);
-              List<Object> keys =
-                  verdict.result() == ValidationResult.Kind.FAILED
-                      ? List.of(
-                          verdict.title(), List.of(validator.program(), verdict.source().task()))
-                      : List.of();
-              if (validator.subject().isEmpty()) {
-                rejected.addAll(keys);
-              }
-              // The usual validator would only repeat a task's own.
-              if (validator.subject().isEmpty() || keys.stream().noneMatch(rejected::contains)) {
-                verdicts.add(verdict);
-              }
-            });
+        .forEach((number, verdict) -> {
+          Validator validator = (Validator) entries.get(number);
+          List<Object> keys =
+              verdict.result() == ValidationResult.Kind.FAILED
+                  ? List.of(verdict.title(), List.of(validator.program(), verdict.source().task()))
+                  : List.of();
+          if (validator.subject().isEmpty()) {
+            rejected.addAll(keys);
+          }
+          // The usual validator would only repeat a task's own.
+          if (validator.subject().isEmpty() || keys.stream().noneMatch(rejected::contains)) {
+            verdicts.add(verdict);
+          }
+        });
     verdicts.addAll(restarted.without(this::hasValidator));
     return verdicts;
   }
@@ -330,14 +326,13 @@ public final class FutureHost {
     return KnownProgram.ALL.stream().anyMatch(program -> program.subjectOf(path).isPresent())
         || withoutContent.stream().anyMatch(verdict -> verdict.title().endsWith(" " + path))
         || entries.stream()
-            .anyMatch(
-                entry ->
-                    entry instanceof Validator validator
-                        && (Judgement.reads(validator, path)
-                            || validator
-                                .file()
-                                .filter(file -> file.path().value().equals(path))
-                                .isPresent()));
+            .anyMatch(entry ->
+                entry instanceof Validator validator
+                    && (Judgement.reads(validator, path)
+                        || validator
+                            .file()
+                            .filter(file -> file.path().value().equals(path))
+                            .isPresent()));
   }
 
   /** Takes back the changes of a call whose file was rejected. */

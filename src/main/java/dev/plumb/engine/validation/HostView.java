@@ -114,17 +114,12 @@ record HostView(
     StringBuilder script = new StringBuilder("PATH=$PLUMB_TASK_PATH\n");
     command
         .environment()
-        .forEach(
-            (name, value) ->
-                script
-                    .append("export ")
-                    .append(ShellQuote.quoted(name + "=" + value))
-                    .append('\n'));
+        .forEach((name, value) ->
+            script.append("export ").append(ShellQuote.quoted(name + "=" + value)).append('\n'));
     command
         .folder()
-        .ifPresent(
-            folder ->
-                script.append("cd -- ").append(ShellQuote.quoted(folder)).append(" || exit 127\n"));
+        .ifPresent(folder ->
+            script.append("cd -- ").append(ShellQuote.quoted(folder)).append(" || exit 127\n"));
     script.append("exec ").append(ShellQuote.allQuoted(words));
     String user =
         validator.user().equals(viewer)
@@ -206,11 +201,10 @@ record HostView(
   static List<String> lines(Exec.Exited result) {
     // A line that is cut may have a part of a secret, which could not be masked.
     return Stream.of(result.stderr(), result.stdout())
-        .map(
-            bytes ->
-                bytes.size() < OUTPUT_LIMIT
-                    ? bytes.utf8()
-                    : bytes.utf8().substring(0, bytes.utf8().lastIndexOf('\n') + 1))
+        .map(bytes ->
+            bytes.size() < OUTPUT_LIMIT
+                ? bytes.utf8()
+                : bytes.utf8().substring(0, bytes.utf8().lastIndexOf('\n') + 1))
         .flatMap(text -> text.replace(STAGED, "").lines())
         .filter(line -> !line.isBlank())
         .toList();

@@ -57,12 +57,11 @@ final class Judgement {
     Optional<Absence> absence =
         result
             .filter(each -> !each.succeeded())
-            .map(
-                each ->
-                    new Absence(
-                        validator,
-                        String.join("\n", validator.errors(each)),
-                        view.absent().getOrDefault(number, List.of())));
+            .map(each ->
+                new Absence(
+                    validator,
+                    String.join("\n", validator.errors(each)),
+                    view.absent().getOrDefault(number, List.of())));
     this.provider = absence.flatMap(each -> each.broughtBy(gaps));
     this.otherErrors = absence.map(Absence::otherErrors).orElse(List.of());
     this.doubt =
@@ -239,11 +238,10 @@ final class Judgement {
     boolean hidden =
         source.hidden()
             || edits()
-                .anyMatch(
-                    edit ->
-                        edit.source().hidden()
-                            && (reads(validator, edit.path().value())
-                                || output.contains(edit.path().name())));
+                .anyMatch(edit ->
+                    edit.source().hidden()
+                        && (reads(validator, edit.path().value())
+                            || output.contains(edit.path().name())));
     return new Source(source.task(), source.name(), source.host(), hidden);
   }
 

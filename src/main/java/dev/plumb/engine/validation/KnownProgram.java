@@ -209,10 +209,9 @@ public record KnownProgram(
   static Stream<ViewEntry.Validator> validatorsOf(ViewEntry.Source source, String path) {
     return ALL.stream()
         .filter(program -> !program.title.equals(FILE))
-        .flatMap(
-            program ->
-                program.subjectOf(path).stream()
-                    .map(subject -> program.validator(source, subject, List.of())));
+        .flatMap(program ->
+            program.subjectOf(path).stream()
+                .map(subject -> program.validator(source, subject, List.of())));
   }
 
   static Stream<String> titlesOf(String path) {

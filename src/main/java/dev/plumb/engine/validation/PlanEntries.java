@@ -68,11 +68,10 @@ final class PlanEntries {
       change
           .file()
           .filter(text -> !written.contains(text.path()))
-          .ifPresent(
-              text -> {
-                // Another kind of step writes it, with permissions that the plan does not show.
-                addWrite(Step.Write.of(text.path(), text.after(), Optional.empty()), pending);
-              });
+          .ifPresent(text -> {
+            // Another kind of step writes it, with permissions that the plan does not show.
+            addWrite(Step.Write.of(text.path(), text.after(), Optional.empty()), pending);
+          });
     }
     for (PathUse use : impact.footprint().paths()) {
       if (use.changes() && impact.paths().contains(use.path()) && !written.contains(use.path())) {

@@ -27,10 +27,9 @@ final class RestartedFiles {
               .task()
               .register()
               .map(name -> Pattern.compile("\\b" + Pattern.quote(name) + "\\b"))
-              .filter(
-                  name ->
-                      restart.task().inherited().when().stream()
-                          .anyMatch(when -> name.matcher(when.expression().toString()).find()))
+              .filter(name ->
+                  restart.task().inherited().when().stream()
+                      .anyMatch(when -> name.matcher(when.expression().toString()).find()))
               .isPresent();
     }
   }
@@ -64,18 +63,17 @@ final class RestartedFiles {
   List<ValidatorVerdict> without(Predicate<String> isRead) {
     Map<String, ValidatorVerdict> verdicts = new LinkedHashMap<>();
     for (PendingFile file : files) {
-      restarts.forEach(
-          (task, service) -> {
-            if (file.leadsTo(task) && !isRead.test(file.path())) {
-              verdicts.putIfAbsent(
+      restarts.forEach((task, service) -> {
+        if (file.leadsTo(task) && !isRead.test(file.path())) {
+          verdicts.putIfAbsent(
+              file.path(),
+              ValidatorVerdict.notValidated(
+                  file.source(),
                   file.path(),
-                  ValidatorVerdict.notValidated(
-                      file.source(),
-                      file.path(),
-                      "no validator reads it, and %s restarts or reloads with it. If a program can test the file, name it in the task's argument \"validate\"."
-                          .formatted(service)));
-            }
-          });
+                  "no validator reads it, and %s restarts or reloads with it. If a program can test the file, name it in the task's argument \"validate\"."
+                      .formatted(service)));
+        }
+      });
     }
     return List.copyOf(verdicts.values());
   }

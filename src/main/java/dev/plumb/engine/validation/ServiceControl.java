@@ -47,11 +47,10 @@ record ServiceControl(List<String> started, boolean renews, boolean loads) {
   static Optional<ServiceControl> of(ModuleCall<?, ?> call, Impact impact) {
     List<String> words =
         impact.steps().stream()
-            .flatMap(
-                step ->
-                    step instanceof Step.Run(Command command)
-                        ? command.words().stream()
-                        : Stream.empty())
+            .flatMap(step ->
+                step instanceof Step.Run(Command command)
+                    ? command.words().stream()
+                    : Stream.empty())
             .toList();
     if (call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
       return of(words);

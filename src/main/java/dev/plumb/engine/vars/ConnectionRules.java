@@ -140,17 +140,14 @@ public final class ConnectionRules {
     return Stream.concat(
             ALL.stream()
                 .filter(Rule::always)
-                .flatMap(
-                    rule ->
-                        constant(vars, rule.name())
-                            .flatMap(
-                                value -> rule.problem(value, value.place().language()).stream())),
+                .flatMap(rule ->
+                    constant(vars, rule.name())
+                        .flatMap(value -> rule.problem(value, value.place().language()).stream())),
             SSH_ARGUMENTS.stream()
-                .flatMap(
-                    name ->
-                        constant(vars, name)
-                            .filter(value -> !(value instanceof Value.Null))
-                            .flatMap(ConnectionRules::sshProblems)))
+                .flatMap(name ->
+                    constant(vars, name)
+                        .filter(value -> !(value instanceof Value.Null))
+                        .flatMap(ConnectionRules::sshProblems)))
         .toList();
   }
 

@@ -109,10 +109,8 @@ public final class ConnectionVars {
         PluginVariables.shortName(
             vars.text("ansible_connection").orElse(options.local() ? "local" : "ssh"));
     String method = PluginVariables.shortName(vars.text("ansible_become_method").orElse("sudo"));
-    ConnectionRules.ALL.forEach(
-        rule ->
-            vars.check(
-                rule, List.of(connection.replace("_ssh", "").replace("smart", "ssh"), method)));
+    ConnectionRules.ALL.forEach(rule ->
+        vars.check(rule, List.of(connection.replace("_ssh", "").replace("smart", "ssh"), method)));
     Target.Kind kind = kind(connection);
     String plugin = variablePrefix(connection);
     return new Target(
@@ -160,14 +158,12 @@ public final class ConnectionVars {
     // Here the command line overrides the inventory, so that a person can relax the check.
     return options
         .hostKeys()
-        .or(
-            () ->
-                vars.text(PluginOption.HOST_KEY_CHECKING, "ssh")
-                    .map(
-                        checking ->
-                            checking.strip().matches("(?i)false|f|no|n|off|0|0\\.0")
-                                ? LoginOptions.HostKeys.OFF
-                                : LoginOptions.HostKeys.STRICT));
+        .or(() ->
+            vars.text(PluginOption.HOST_KEY_CHECKING, "ssh")
+                .map(checking ->
+                    checking.strip().matches("(?i)false|f|no|n|off|0|0\\.0")
+                        ? LoginOptions.HostKeys.OFF
+                        : LoginOptions.HostKeys.STRICT));
   }
 
   private final class Reader {
@@ -227,31 +223,29 @@ public final class ConnectionVars {
     /** An empty one would be this machine. */
     private Optional<String> address(String plugin) {
       return value(PluginOption.ADDRESS, plugin)
-          .map(
-              value -> {
-                if (!value.toString().matches("[^-\\s\\p{Cntrl}][^\\s\\p{Cntrl}]*")) {
-                  throw invalid(
-                      value,
-                      "\"%s\" must be a name or an address, but is \"%s\"."
-                          .formatted("ansible_host", value));
-                }
-                return value.toString();
-              });
+          .map(value -> {
+            if (!value.toString().matches("[^-\\s\\p{Cntrl}][^\\s\\p{Cntrl}]*")) {
+              throw invalid(
+                  value,
+                  "\"%s\" must be a name or an address, but is \"%s\"."
+                      .formatted("ansible_host", value));
+            }
+            return value.toString();
+          });
     }
 
     private Optional<Integer> number(int most, PluginOption option) {
       return value(option, "ssh")
-          .map(
-              value -> {
-                String text = value.toString().strip();
-                if (!text.matches("0*[1-9][0-9]{0,5}") || Integer.parseInt(text) > most) {
-                  throw invalid(
-                      value,
-                      "\"%s\" must be an integer from 1 to %d, but is \"%s\"."
-                          .formatted(option.names().getFirst(), most, value));
-                }
-                return Integer.parseInt(text);
-              });
+          .map(value -> {
+            String text = value.toString().strip();
+            if (!text.matches("0*[1-9][0-9]{0,5}") || Integer.parseInt(text) > most) {
+              throw invalid(
+                  value,
+                  "\"%s\" must be an integer from 1 to %d, but is \"%s\"."
+                      .formatted(option.names().getFirst(), most, value));
+            }
+            return Integer.parseInt(text);
+          });
     }
 
     private List<SshDirective> sshOptions() {

@@ -352,16 +352,14 @@ public final class HostScope implements Scope {
         .or(() -> pick(run.defaults(), name))
         .or(() -> addedFact(name))
         .or(() -> otherInterface(name))
-        .or(
-            () ->
-                name.equals(HostVars.FACTS)
-                        && AnsibleRule.FACTS_ALWAYS_DEFINED.appliesTo(play.place().language())
-                    ? Optional.of(Value.Entries.EMPTY)
-                    : Optional.empty())
-        .or(
-            () ->
-                task.filter(each -> AnsibleRule.ROLE_NAME_VARIABLES.appliesTo(each.language()))
-                    .flatMap(t -> run.roleNames().variable(name, play, t, run)))
+        .or(() ->
+            name.equals(HostVars.FACTS)
+                    && AnsibleRule.FACTS_ALWAYS_DEFINED.appliesTo(play.place().language())
+                ? Optional.of(Value.Entries.EMPTY)
+                : Optional.empty())
+        .or(() ->
+            task.filter(each -> AnsibleRule.ROLE_NAME_VARIABLES.appliesTo(each.language()))
+                .flatMap(t -> run.roleNames().variable(name, play, t, run)))
         .or(() -> name.equals(Task.CURRENT) ? currentResult() : Optional.empty())
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());
   }
@@ -614,12 +612,11 @@ public final class HostScope implements Scope {
     task.ifPresent(t -> names.addAll(t.inherited().vars().map().keySet()));
     task.flatMap(task -> task.location().role()).stream()
         .flatMap(Role::withParents)
-        .forEach(
-            role -> {
-              names.addAll(role.params().map().keySet());
-              names.addAll(role.vars().map().keySet());
-              names.addAll(role.defaults().map().keySet());
-            });
+        .forEach(role -> {
+          names.addAll(role.params().map().keySet());
+          names.addAll(role.vars().map().keySet());
+          names.addAll(role.defaults().map().keySet());
+        });
     List.of(run.playVars(play), run.roleVars(play), run.roleDefaults(play))
         .forEach(vars -> names.addAll(vars.map().keySet()));
     names.addAll(host.facts().keySet());

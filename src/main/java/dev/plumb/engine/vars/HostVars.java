@@ -144,17 +144,16 @@ public final class HostVars {
   /** Adds the facts that a task gathered. */
   public synchronized void addFacts(Map<String, Value> found) {
     Map<String, Value> all = new LinkedHashMap<>(facts);
-    found.forEach(
-        (name, value) ->
-            all.merge(
-                name,
-                value,
-                (old, other) ->
-                    name.equals(FACTS)
-                            && old instanceof Value.Entries before
-                            && other instanceof Value.Entries after
-                        ? before.overriddenBy(after)
-                        : other));
+    found.forEach((name, value) ->
+        all.merge(
+            name,
+            value,
+            (old, other) ->
+                name.equals(FACTS)
+                        && old instanceof Value.Entries before
+                        && other instanceof Value.Entries after
+                    ? before.overriddenBy(after)
+                    : other));
     facts = all;
     changed();
   }

@@ -42,13 +42,12 @@ public final class RoleNames {
       case "ansible_role_names" -> Optional.of(names(play, _ -> true));
       case "ansible_parent_role_paths" ->
           role.flatMap(Role::parent)
-              .map(
-                  parent ->
-                      Value.texts(
-                          parent
-                              .withParents()
-                              .map(each -> run.absolute(each.folder()).toString())
-                              .toList()));
+              .map(parent ->
+                  Value.texts(
+                      parent
+                          .withParents()
+                          .map(each -> run.absolute(each.folder()).toString())
+                          .toList()));
       case "ansible_collection_name" -> role.flatMap(Role::collection).map(Value::text);
       default -> Optional.empty();
     };

@@ -130,12 +130,11 @@ public final class RunVars {
       inventory.hosts().forEach(host -> index.hostNames.add(host.value()));
       inventory
           .groups()
-          .forEach(
-              (group, members) -> {
-                for (HostName host : group.equals("all") ? List.<HostName>of() : members) {
-                  index.groupsByHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(group);
-                }
-              });
+          .forEach((group, members) -> {
+            for (HostName host : group.equals("all") ? List.<HostName>of() : members) {
+              index.groupsByHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(group);
+            }
+          });
       return index;
     }
   }
@@ -479,9 +478,8 @@ public final class RunVars {
       case "ansible_parent_role_names" ->
           task.flatMap(each -> each.location().role())
               .flatMap(Role::parent)
-              .map(
-                  parent ->
-                      Value.texts(parent.withParents().map(each -> roleName(each, task)).toList()));
+              .map(parent ->
+                  Value.texts(parent.withParents().map(each -> roleName(each, task)).toList()));
       case "ansible_role_name" ->
           task.flatMap(each -> each.location().role())
               .map(role -> Value.text(roleName(role, task)));

@@ -36,11 +36,10 @@ public record UserVars(ConnectionOptions connection, Templates templates, HostSc
             .filter(value -> !templates.omits(value, scope))
             .map(value -> userName(value, "become_user"))
             .or(() -> connection.becomeUser().map(UserName::of))
-            .or(
-                () ->
-                    variables
-                        .setting(PluginOption.BECOME_USER, method)
-                        .map(value -> userName(value, "become_user")))
+            .or(() ->
+                variables
+                    .setting(PluginOption.BECOME_USER, method)
+                    .map(value -> userName(value, "become_user")))
             .orElse(UserName.ROOT));
   }
 

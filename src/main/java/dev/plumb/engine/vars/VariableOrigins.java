@@ -42,13 +42,12 @@ public record VariableOrigins(
     SortedMap<String, List<Definition>> all = new TreeMap<>();
     BiConsumer<String, Map<String, Value>> add =
         (level, vars) ->
-            vars.forEach(
-                (name, value) -> {
-                  List<Definition> known = all.computeIfAbsent(name, _ -> new ArrayList<>());
-                  known.removeIf(
-                      each -> value.place().known() && each.value().place().equals(value.place()));
-                  known.addFirst(new Definition(level, value));
-                });
+            vars.forEach((name, value) -> {
+              List<Definition> known = all.computeIfAbsent(name, _ -> new ArrayList<>());
+              known.removeIf(
+                  each -> value.place().known() && each.value().place().equals(value.place()));
+              known.addFirst(new Definition(level, value));
+            });
     List<Role> own = role.stream().flatMap(Role::withParents).toList().reversed();
     List<Role> shared = roles(play);
     shared.forEach(
@@ -61,11 +60,8 @@ public record VariableOrigins(
     add.accept("role vars", play.roleVars().map());
     own.forEach(each -> add.accept("role vars", each.vars().map()));
     Optional<Task> task =
-        role.flatMap(
-            _ ->
-                play.tasks().stream()
-                    .filter(each -> each.location().role().equals(role))
-                    .findFirst());
+        role.flatMap(_ ->
+            play.tasks().stream().filter(each -> each.location().role().equals(role)).findFirst());
     task.ifPresent(
         first -> add.accept("vars of the first task or its role", first.inherited().vars().map()));
     own.forEach(each -> add.accept("role parameter", each.params().map()));
@@ -73,24 +69,21 @@ public record VariableOrigins(
     add.accept("--extra-vars", run.extra());
     Map<String, List<Place>> setters = new HashMap<>();
     play.tasks()
-        .forEach(
-            each ->
-                each.variablesSet()
-                    .forEach(
-                        name ->
-                            setters
-                                .computeIfAbsent(name, _ -> new ArrayList<>())
-                                .add(each.location().place())));
+        .forEach(each ->
+            each.variablesSet()
+                .forEach(name ->
+                    setters
+                        .computeIfAbsent(name, _ -> new ArrayList<>())
+                        .add(each.location().place())));
     setters.keySet().forEach(name -> all.putIfAbsent(name, List.of()));
     HostScope scope = new HostScope(run, host, play, task, Map.of(), Moment.EARLY);
     return all.entrySet().stream()
-        .map(
-            each ->
-                new Variable(
-                    each.getKey(),
-                    value(each.getKey(), scope),
-                    each.getValue(),
-                    setters.getOrDefault(each.getKey(), List.of())))
+        .map(each ->
+            new Variable(
+                each.getKey(),
+                value(each.getKey(), scope),
+                each.getValue(),
+                setters.getOrDefault(each.getKey(), List.of())))
         .toList();
   }
 

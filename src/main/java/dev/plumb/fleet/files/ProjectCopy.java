@@ -107,9 +107,8 @@ public record ProjectCopy(
   @Override
   public Set<Path> encryptedByGit(Collection<Path> files) {
     return Bundle.encryptedIn(folder)
-        .map(
-            names ->
-                files.stream().filter(file -> isAmong(names, file)).collect(Collectors.toSet()))
+        .map(names ->
+            files.stream().filter(file -> isAmong(names, file)).collect(Collectors.toSet()))
         .orElseGet(() -> LOCAL.encryptedByGit(files));
   }
 

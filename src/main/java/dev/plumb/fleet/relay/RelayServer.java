@@ -60,12 +60,11 @@ public final class RelayServer implements AutoCloseable {
     // Requests are bound to this name, so those of a recorded channel are of no use.
     String id = UUID.randomUUID().toString();
     return RunKey.decrypt(request.text("key"), key)
-        .map(
-            shared -> {
-              sessions.put(
-                  id, new RelaySession(shared, connections, loginFiles, () -> sessions.remove(id)));
-              return RelayMessage.of("channel", id);
-            });
+        .map(shared -> {
+          sessions.put(
+              id, new RelaySession(shared, connections, loginFiles, () -> sessions.remove(id)));
+          return RelayMessage.of("channel", id);
+        });
   }
 
   /** The connection of a lost submitter may hold the lock of its host. */

@@ -44,12 +44,11 @@ public final class TargetFiles {
             login.hostKeys(),
             login.connectTimeout(),
             login.options().stream()
-                .map(
-                    each ->
-                        new SshDirective(
-                            each.keyword(),
-                            each.arguments().stream().map(within).toList(),
-                            each.place()))
+                .map(each ->
+                    new SshDirective(
+                        each.keyword(),
+                        each.arguments().stream().map(within).toList(),
+                        each.place()))
                 .toList()),
         target.become());
   }

@@ -50,9 +50,8 @@ final class TargetMessage {
             message.find("host_keys").map(LoginOptions.HostKeys::valueOf),
             message.find("timeout").map(Duration::parse),
             message.objects("options").stream()
-                .map(
-                    each ->
-                        new SshDirective(each.text("keyword"), each.texts("arguments"), Place.NONE))
+                .map(each ->
+                    new SshDirective(each.text("keyword"), each.texts("arguments"), Place.NONE))
                 .toList()),
         BecomeOptions.SUDO);
   }

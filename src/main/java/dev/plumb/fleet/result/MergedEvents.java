@@ -136,12 +136,10 @@ public final class MergedEvents {
   private static Event.RunEnded withEarlierChanges(
       Event.RunEnded end, Map<HostName, Integer> changed) {
     TreeMap<HostName, HostSummary> all = new TreeMap<>(end.hosts());
-    changed.forEach(
-        (host, more) ->
-            all.computeIfPresent(
-                host,
-                (_, counts) ->
-                    sum(counts, new HostSummary(-more, more, 0, 0, 0, 0, false, false, 0))));
+    changed.forEach((host, more) ->
+        all.computeIfPresent(
+            host,
+            (_, counts) -> sum(counts, new HostSummary(-more, more, 0, 0, 0, 0, false, false, 0))));
     return new Event.RunEnded(
             all, end.duration(), end.interrupted(), end.stopped(), end.notAttempted())
         .with(end.outages());

@@ -125,13 +125,12 @@ public enum DigestAlgorithm {
         .and(
             md5,
             (sha1, md5sum) ->
-                sha1.map(
-                        digits ->
-                            Map.of(
-                                "checksum",
-                                Value.text(digits),
-                                "md5sum",
-                                md5sum.<Value>map(Value::text).orElse(Value.nothing())))
+                sha1.map(digits ->
+                        Map.of(
+                            "checksum",
+                            Value.text(digits),
+                            "md5sum",
+                            md5sum.<Value>map(Value::text).orElse(Value.nothing())))
                     .orElse(Map.of()));
   }
 

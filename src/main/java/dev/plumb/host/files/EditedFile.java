@@ -63,10 +63,9 @@ public record EditedFile(TextFile text, TargetFile at) implements FoundFile {
     return plan instanceof Plan.Needed<TargetFile>(List<Change> changes, TargetFile _)
             && !edit.apply(after).equals(after)
         ? new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES)
-        : plan.map(
-            expected ->
-                new EditedFile(
-                    new TextFile.Present(after),
-                    new TargetFile(expected.entry(), expected.folder(), Optional.empty())));
+        : plan.map(expected ->
+            new EditedFile(
+                new TextFile.Present(after),
+                new TargetFile(expected.entry(), expected.folder(), Optional.empty())));
   }
 }

@@ -70,10 +70,9 @@ public interface FileEditModule<S extends Record>
     FileEntry written = new FileEntry.Regular(FileAttributes.ofNewFile(Permissions.NEW_FILE));
     return earlier
         .text(path)
-        .map(
-            text ->
-                new EditedFile(
-                    new TextFile.Present(text), new TargetFile(written, at.folder(), at.digest())))
+        .map(text ->
+            new EditedFile(
+                new TextFile.Present(text), new TargetFile(written, at.folder(), at.digest())))
         .orElse(new EditedFile(found.text(), at));
   }
 

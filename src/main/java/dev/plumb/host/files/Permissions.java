@@ -51,12 +51,11 @@ public record Permissions(
       return Footprint.NONE.with(use);
     }
     Set<PathUse.Permission> set = EnumSet.noneOf(PathUse.Permission.class);
-    mode.ifPresent(
-        change ->
-            set.add(
-                OCTAL.matcher(change.text()).matches()
-                    ? PathUse.Permission.MODE
-                    : PathUse.Permission.PART_OF_MODE));
+    mode.ifPresent(change ->
+        set.add(
+            OCTAL.matcher(change.text()).matches()
+                ? PathUse.Permission.MODE
+                : PathUse.Permission.PART_OF_MODE));
     owner.ifPresent(_ -> set.add(PathUse.Permission.OWNER));
     group.ifPresent(_ -> set.add(PathUse.Permission.GROUP));
     return Footprint.NONE
@@ -80,24 +79,22 @@ public record Permissions(
     List<Change> changes = new ArrayList<>();
     owner
         .filter(user -> !now.ownedBy(user))
-        .ifPresent(
-            user ->
-                changes.add(
-                    Change.of(
-                        "owner",
-                        now.ownerName(),
-                        user,
-                        FileCommands.attribute("chown", !link, user, path))));
+        .ifPresent(user ->
+            changes.add(
+                Change.of(
+                    "owner",
+                    now.ownerName(),
+                    user,
+                    FileCommands.attribute("chown", !link, user, path))));
     group
         .filter(name -> !now.hasGroup(name))
-        .ifPresent(
-            name ->
-                changes.add(
-                    Change.of(
-                        "group",
-                        now.groupName(),
-                        name,
-                        FileCommands.attribute("chgrp", !link, name, path))));
+        .ifPresent(name ->
+            changes.add(
+                Change.of(
+                    "group",
+                    now.groupName(),
+                    name,
+                    FileCommands.attribute("chgrp", !link, name, path))));
     Optional<FileMode> wanted =
         link ? Optional.empty() : modeFor(now.mode(), found instanceof FileEntry.Directory);
     // The mode comes last: a new owner or group takes the set-id bits away.
@@ -105,18 +102,17 @@ public record Permissions(
         !changes.isEmpty() && wanted.filter(to -> (to.bits() & 06000) != 0).isPresent();
     wanted
         .filter(to -> bitsLost || !to.equals(now.mode()))
-        .ifPresent(
-            to ->
-                changes.add(
-                    Change.of(
-                        "mode",
-                        now.mode(),
-                        to,
-                        FileCommands.attribute(
-                            "chmod",
-                            true,
-                            chmodDigits(to, found instanceof FileEntry.Directory),
-                            path))));
+        .ifPresent(to ->
+            changes.add(
+                Change.of(
+                    "mode",
+                    now.mode(),
+                    to,
+                    FileCommands.attribute(
+                        "chmod",
+                        true,
+                        chmodDigits(to, found instanceof FileEntry.Directory),
+                        path))));
     return changes;
   }
 

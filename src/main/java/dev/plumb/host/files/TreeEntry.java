@@ -91,23 +91,21 @@ public record TreeEntry(RemotePath path, FileEntry.Present entry) {
       }
     }
     List<Change> changes = new ArrayList<>();
-    moves.forEach(
-        (property, byPrefix) -> {
-          List<Step> steps = new ArrayList<>();
-          byPrefix.forEach((prefix, paths) -> steps.addAll(steps(prefix, paths)));
-          List<String> reached = after.getOrDefault(property, List.of());
-          Change counted =
-              Change.of(
-                  property + " below",
-                  reached.size() + " of " + all.size() + " differ",
-                  String.join(" or ", reached.stream().distinct().sorted().toList()),
-                  steps.toArray(Step[]::new));
-          String some =
-              Samples.of(byPrefix.values().stream().flatMap(List::stream).sorted().toList());
-          changes.add(
-              counted.describedAs(
-                  counted.property(), counted.before() + " (" + some + ")", counted.after()));
-        });
+    moves.forEach((property, byPrefix) -> {
+      List<Step> steps = new ArrayList<>();
+      byPrefix.forEach((prefix, paths) -> steps.addAll(steps(prefix, paths)));
+      List<String> reached = after.getOrDefault(property, List.of());
+      Change counted =
+          Change.of(
+              property + " below",
+              reached.size() + " of " + all.size() + " differ",
+              String.join(" or ", reached.stream().distinct().sorted().toList()),
+              steps.toArray(Step[]::new));
+      String some = Samples.of(byPrefix.values().stream().flatMap(List::stream).sorted().toList());
+      changes.add(
+          counted.describedAs(
+              counted.property(), counted.before() + " (" + some + ")", counted.after()));
+    });
     return changes;
   }
 

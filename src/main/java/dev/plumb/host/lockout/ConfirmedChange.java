@@ -32,15 +32,15 @@ public final class ConfirmedChange {
       "# note for the way back\n"
           + FUNCTIONS.text()
           + """
-      umask 077
-      shift
-      # The trial of the task before may not have noticed its confirmation yet.
-      waited=0
-      while [ -d "$trial/decided" ] && watched && [ $waited -lt 60 ]; do sleep 1; waited=$((waited + 1)); done
-      if watched; then echo "another trial is under way on this host" >&2; exit 1; fi
-      rm -rf "$trial" && mkdir -p "$trial" || exit
-      exec "$@" >"$trial/before"
-      """;
+          umask 077
+          shift
+          # The trial of the task before may not have noticed its confirmation yet.
+          waited=0
+          while [ -d "$trial/decided" ] && watched && [ $waited -lt 60 ]; do sleep 1; waited=$((waited + 1)); done
+          if watched; then echo "another trial is under way on this host" >&2; exit 1; fi
+          rm -rf "$trial" && mkdir -p "$trial" || exit
+          exec "$@" >"$trial/before"
+          """;
 
   private static final ShellScript WATCH =
       ShellScript.of(ConfirmedChange.class, "confirmed-change-watch.sh")
@@ -51,13 +51,13 @@ public final class ConfirmedChange {
       "# try\n"
           + FUNCTIONS.text()
           + """
-      umask 077
-      shift
-      cat >"$trial/change" && read -r now _ </proc/uptime || exit
-      echo "${now%.*}" >"$trial/began"
-      PLUMB_BEGAN=${now%.*}${now#*.} setsid /bin/sh -c 'WATCH' plumb-trial "$trial" "$@" </dev/null >/dev/null 2>&1 &
-      echo $! >"$trial/pid"
-      """
+          umask 077
+          shift
+          cat >"$trial/change" && read -r now _ </proc/uptime || exit
+          echo "${now%.*}" >"$trial/began"
+          PLUMB_BEGAN=${now%.*}${now#*.} setsid /bin/sh -c 'WATCH' plumb-trial "$trial" "$@" </dev/null >/dev/null 2>&1 &
+          echo $! >"$trial/pid"
+          """
               .replace("WATCH", WATCH.text());
 
   private static final ShellScript CONFIRM =
@@ -68,16 +68,16 @@ public final class ConfirmedChange {
       "# end of a change on trial\n"
           + FUNCTIONS.text()
           + """
-      waited=0
-      while watched && [ ! -e "$trial/confirmed" ]; do
-        if [ $waited -ge "$2" ]; then
-          echo "An unconfirmed change of an earlier run is pending, and the host will roll it back. Run plumb again then." >&2
-          exit 1
-        fi
-        sleep 1
-        waited=$((waited + 1))
-      done
-      """;
+          waited=0
+          while watched && [ ! -e "$trial/confirmed" ]; do
+            if [ $waited -ge "$2" ]; then
+              echo "An unconfirmed change of an earlier run is pending, and the host will roll it back. Run plumb again then." >&2
+              exit 1
+            fi
+            sleep 1
+            waited=$((waited + 1))
+          done
+          """;
 
   private ConfirmedChange() {}
 

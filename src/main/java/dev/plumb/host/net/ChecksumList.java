@@ -28,11 +28,10 @@ public record ChecksumList(Optional<Exec.Exited> answer) {
       Optional<Checksum> checksum, BiFunction<String, Command, Command> request) {
     return checksum
         .filter(Checksum::isListed)
-        .map(
-            list ->
-                Probe.of(
-                    request.apply(list.digits(), FETCH.command()),
-                    answer -> Reading.of(new ChecksumList(Optional.of(answer)))))
+        .map(list ->
+            Probe.of(
+                request.apply(list.digits(), FETCH.command()),
+                answer -> Reading.of(new ChecksumList(Optional.of(answer)))))
         .orElse(Probe.constant(NONE));
   }
 

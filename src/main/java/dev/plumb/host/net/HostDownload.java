@@ -126,13 +126,12 @@ public record HostDownload(
     lines.add("check_certificate=" + (validateCerts ? "on" : "off"));
     lines.add("use_proxy=" + (http.useProxy().orElse(true) ? "on" : "off"));
     lines.add("netrc=" + (http.useNetrc().orElse(true) ? "on" : "off"));
-    user.ifPresent(
-        name ->
-            lines.addAll(
-                List.of(
-                    "user=" + name,
-                    "password=" + password.map(Secret::reveal).orElse(""),
-                    "auth_no_challenge=on")));
+    user.ifPresent(name ->
+        lines.addAll(
+            List.of(
+                "user=" + name,
+                "password=" + password.map(Secret::reveal).orElse(""),
+                "auth_no_challenge=on")));
     headers.forEach((name, value) -> lines.add("header=%s: %s".formatted(name, value)));
     clientCert.ifPresent(file -> lines.add("certificate=" + file));
     clientKey.ifPresent(file -> lines.add("private_key=" + file));

@@ -55,14 +55,13 @@ public record ServiceState(
       UnitName unit, List<RemotePath> kept, List<RemotePath> watched) {
     Probe<Map<RemotePath, TextFile>> texts =
         Probe.all(kept.stream().map(path -> TextFile.probe(path)).toList())
-            .map(
-                all -> {
-                  Map<RemotePath, TextFile> byPath = new TreeMap<>();
-                  for (int i = 0; i < all.size(); i++) {
-                    byPath.put(kept.get(i), all.get(i));
-                  }
-                  return byPath;
-                });
+            .map(all -> {
+              Map<RemotePath, TextFile> byPath = new TreeMap<>();
+              for (int i = 0; i < all.size(); i++) {
+                byPath.put(kept.get(i), all.get(i));
+              }
+              return byPath;
+            });
     return Probe.combine(
         probe(unit),
         UnitAge.changedSinceStart(unit, watched),
@@ -129,16 +128,15 @@ public record ServiceState(
   public List<Change> fileChanges(Map<RemotePath, String> texts) {
     List<Change> writes = new ArrayList<>();
     new TreeMap<>(texts)
-        .forEach(
-            (path, wanted) -> {
-              if (files.get(path) instanceof TextFile.Present(Bytes found)) {
-                if (!found.utf8().equals(wanted)) {
-                  writes.add(write(path, Optional.of(found), wanted));
-                }
-              } else {
-                writes.add(write(path, Optional.empty(), wanted));
-              }
-            });
+        .forEach((path, wanted) -> {
+          if (files.get(path) instanceof TextFile.Present(Bytes found)) {
+            if (!found.utf8().equals(wanted)) {
+              writes.add(write(path, Optional.of(found), wanted));
+            }
+          } else {
+            writes.add(write(path, Optional.empty(), wanted));
+          }
+        });
     return writes;
   }
 
@@ -162,9 +160,8 @@ public record ServiceState(
     List<String> after = wanted.lines().toList();
     List<String> keys =
         Stream.concat(before.stream(), after.stream())
-            .filter(
-                line ->
-                    line.matches("[\\w.-]+=.*") && before.contains(line) != after.contains(line))
+            .filter(line ->
+                line.matches("[\\w.-]+=.*") && before.contains(line) != after.contains(line))
             .map(line -> line.substring(0, line.indexOf('=')))
             .distinct()
             .sorted()

@@ -34,16 +34,13 @@ public final class UnitAge {
                 .toList()),
         StartDigests.probe(unit),
         (started, all, digests) ->
-            started.flatMap(
-                at ->
-                    all.stream()
-                        .flatMap(Optional::stream)
-                        .filter(
-                            file ->
-                                file.time().compareTo(at) > 0
-                                    && !digests.isSameAsAt(at, file.path()))
-                        .max(Comparator.comparing(Changed::time))
-                        .map(Changed::path)));
+            started.flatMap(at ->
+                all.stream()
+                    .flatMap(Optional::stream)
+                    .filter(file ->
+                        file.time().compareTo(at) > 0 && !digests.isSameAsAt(at, file.path()))
+                    .max(Comparator.comparing(Changed::time))
+                    .map(Changed::path)));
   }
 
   /**
@@ -52,11 +49,10 @@ public final class UnitAge {
    */
   public static Probe<Optional<BigDecimal>> started(UnitName unit) {
     return property(unit, "Unit", "InactiveExitTimestamp")
-        .flatMap(
-            text ->
-                text.isEmpty() || text.matches("t \\d+")
-                    ? Reading.of(micros(text.replaceFirst("^t ", "")))
-                    : Reading.unreadable("busctl printed an unexpected time: " + text));
+        .flatMap(text ->
+            text.isEmpty() || text.matches("t \\d+")
+                ? Reading.of(micros(text.replaceFirst("^t ", "")))
+                : Reading.unreadable("busctl printed an unexpected time: " + text));
   }
 
   /** A property as busctl prints it, after its type; empty when there is no bus or no such unit. */

@@ -58,8 +58,7 @@ public record MountEntry(
   private static String unescaped(String text) {
     return ESCAPE
         .matcher(text)
-        .replaceAll(
-            escape ->
-                Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 8))));
+        .replaceAll(escape ->
+            Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 8))));
   }
 }

@@ -59,11 +59,8 @@ final class AddressFilters {
       case "reduce_on_network" ->
           Py.list(
               Py.items(value).stream()
-                  .filter(
-                      item ->
-                          required(args.get("network"))
-                              .network()
-                              .contains(required(item).network()))
+                  .filter(item ->
+                      required(args.get("network")).network().contains(required(item).network()))
                   .toList());
       default -> throw Signatures.unimplemented(name);
     };
@@ -71,12 +68,11 @@ final class AddressFilters {
 
   static boolean test(String name, CallArgs args) {
     return GivenAddress.of(args.get("value"))
-        .filter(
-            address ->
-                name.equals("in_network")
-                    ? required(args.get("network")).network().contains(address.network())
-                    : !name.contains(address.network().isV6() ? "4" : "6")
-                        && !(name.endsWith("_address") && address.hasPrefix()))
+        .filter(address ->
+            name.equals("in_network")
+                ? required(args.get("network")).network().contains(address.network())
+                : !name.contains(address.network().isV6() ? "4" : "6")
+                    && !(name.endsWith("_address") && address.hasPrefix()))
         .isPresent();
   }
 

@@ -143,10 +143,9 @@ final class AnsibleTests {
           status.filter(found -> found.attributes().isDirectory()).isPresent()
               && controller
                   .status(path + "/..", true)
-                  .filter(
-                      parent ->
-                          parent.number("dev") != status.get().number("dev")
-                              || parent.isSame(status.get()))
+                  .filter(parent ->
+                      parent.number("dev") != status.get().number("dev")
+                          || parent.isSame(status.get()))
                   .isPresent();
       case "same_file" ->
           required(status, path)

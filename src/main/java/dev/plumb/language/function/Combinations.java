@@ -49,11 +49,8 @@ public final class Combinations {
   public static <T> List<List<T>> zip(List<List<T>> lists, Optional<T> fill) {
     IntSummaryStatistics sizes = lists.stream().mapToInt(List::size).summaryStatistics();
     return IntStream.range(0, fill.isPresent() ? sizes.getMax() : sizes.getMin())
-        .mapToObj(
-            i ->
-                lists.stream()
-                    .map(list -> i < list.size() ? list.get(i) : fill.orElseThrow())
-                    .toList())
+        .mapToObj(i ->
+            lists.stream().map(list -> i < list.size() ? list.get(i) : fill.orElseThrow()).toList())
         .toList();
   }
 }

@@ -206,21 +206,19 @@ final class DataLookups {
     }
     Map<Object, Object> all = new LinkedHashMap<>(Py.mapping(old));
     Py.mapping(added)
-        .forEach(
-            (key, value) ->
-                all.merge(
-                    key,
-                    value,
-                    (before, _) -> {
-                      if (!Py.isHashable(value) && Py.typeName(before).equals(Py.typeName(value))) {
-                        return merge(before, value, refusesOverride);
-                      }
-                      if (refusesOverride && !Py.equal(before, value)) {
-                        throw PyError.failure(
-                            "Several variables set the key " + Py.repr(key) + ".");
-                      }
-                      return value;
-                    }));
+        .forEach((key, value) ->
+            all.merge(
+                key,
+                value,
+                (before, _) -> {
+                  if (!Py.isHashable(value) && Py.typeName(before).equals(Py.typeName(value))) {
+                    return merge(before, value, refusesOverride);
+                  }
+                  if (refusesOverride && !Py.equal(before, value)) {
+                    throw PyError.failure("Several variables set the key " + Py.repr(key) + ".");
+                  }
+                  return value;
+                }));
     return all;
   }
 }

@@ -83,11 +83,10 @@ final class FileLookups {
   private static List<String> glob(String pattern, Surroundings around) {
     boolean hidden = pattern.matches("(.*/)?\\.[^/]*");
     return around.folders("files").stream()
-        .map(
-            folder ->
-                around.controller().matching(expanded(pattern, around), List.of(folder)).stream()
-                    .filter(path -> hidden || !path.matches(".*/\\.[^/]*"))
-                    .toList())
+        .map(folder ->
+            around.controller().matching(expanded(pattern, around), List.of(folder)).stream()
+                .filter(path -> hidden || !path.matches(".*/\\.[^/]*"))
+                .toList())
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());

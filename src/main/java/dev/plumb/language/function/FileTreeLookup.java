@@ -31,17 +31,15 @@ final class FileTreeLookup {
     FileTreeLookup tree = new FileTreeLookup(args, around.controller());
     for (Object term : SequenceFilters.flatten(args.list(), 1, true)) {
       around.folders("files").stream()
-          .map(
-              folder ->
-                  PathFilters.join(
-                      tree.controller.paths().absolute(Path.of(folder)).toString(),
-                      FileLookups.expanded(Py.string(term), around)))
-          .filter(
-              root ->
-                  tree.controller
-                      .status(root, true)
-                      .filter(status -> status.attributes().isDirectory())
-                      .isPresent())
+          .map(folder ->
+              PathFilters.join(
+                  tree.controller.paths().absolute(Path.of(folder)).toString(),
+                  FileLookups.expanded(Py.string(term), around)))
+          .filter(root ->
+              tree.controller
+                  .status(root, true)
+                  .filter(status -> status.attributes().isDirectory())
+                  .isPresent())
           .findFirst()
           .ifPresent(root -> tree.walk(root, ""));
     }
@@ -67,10 +65,9 @@ final class FileTreeLookup {
             .filter(path -> Objects.requireNonNull(children.get(path)).attributes().isDirectory())
             .toList();
     Stream.concat(folders.stream(), children.keySet().stream())
-        .forEach(
-            path ->
-                found.computeIfAbsent(
-                    path, _ -> entry(root, path, Objects.requireNonNull(children.get(path)))));
+        .forEach(path ->
+            found.computeIfAbsent(
+                path, _ -> entry(root, path, Objects.requireNonNull(children.get(path)))));
     folders.forEach(path -> walk(root, path));
   }
 

@@ -199,10 +199,8 @@ public final class FunctionLibrary {
   public static Object loop(String name, Object terms, String kind, Surroundings around) {
     List<Object> list = terms instanceof List<?> ? Py.items(terms) : List.of(terms);
     return shortName(name).equals("first_found")
-        ? guarded(
-            () ->
-                FileLookups.firstFound(
-                    new CallArgs(Py.items(defined(list)), Map.of()), kind, around))
+        ? guarded(() ->
+            FileLookups.firstFound(new CallArgs(Py.items(defined(list)), Map.of()), kind, around))
         : lookup(name, new CallArgs(list, Map.of()), around);
   }
 
@@ -227,19 +225,16 @@ public final class FunctionLibrary {
     String plain = shortName(name);
     try {
       Optional<Object> result =
-          guarded(
-              () ->
-                  family(kind, plain)
-                      .map(
-                          family ->
-                              preceding(kind, name, around)
-                                  .flatMap(own -> plugin(own, kind, name, args, around))
-                                  .orElseGet(() -> family.call(plain, args, around)))
-                      .or(
-                          () ->
-                              around
-                                  .plugins()
-                                  .flatMap(plugins -> plugin(plugins, kind, name, args, around))));
+          guarded(() ->
+              family(kind, plain)
+                  .map(family ->
+                      preceding(kind, name, around)
+                          .flatMap(own -> plugin(own, kind, name, args, around))
+                          .orElseGet(() -> family.call(plain, args, around)))
+                  .or(() ->
+                      around
+                          .plugins()
+                          .flatMap(plugins -> plugin(plugins, kind, name, args, around))));
       return result.orElseGet(() -> PyError.failure(unknown(kind, name, around.plugins())));
     } catch (PyError error) {
       return error.in(kind.word(), name);

@@ -42,12 +42,11 @@ final class JmesPathQuery extends BaseRuntime<Object> {
     return super.compile(
         LITERAL
             .matcher(query)
-            .replaceAll(
-                found ->
-                    found.group(1) == null
-                            || JsonReader.read(found.group(1).replace("\\`", "`")).isPresent()
-                        ? "$0"
-                        : Matcher.quoteReplacement("`\"" + found.group(1).stripLeading() + "\"`")));
+            .replaceAll(found ->
+                found.group(1) == null
+                        || JsonReader.read(found.group(1).replace("\\`", "`")).isPresent()
+                    ? "$0"
+                    : Matcher.quoteReplacement("`\"" + found.group(1).stripLeading() + "\"`")));
   }
 
   @Override

@@ -26,13 +26,12 @@ record LookupTerm(String key, CallArgs options) {
     String key =
         OPTION
             .matcher(Py.str(term))
-            .replaceAll(
-                option -> {
-                  options.put(
-                      option.group(1),
-                      option.group(option.group(2) != null ? 2 : option.group(3) != null ? 3 : 4));
-                  return "";
-                });
+            .replaceAll(option -> {
+              options.put(
+                  option.group(1),
+                  option.group(option.group(2) != null ? 2 : option.group(3) != null ? 3 : 4));
+              return "";
+            });
     return new LookupTerm(key.strip(), new CallArgs(List.of(), options).bind(names));
   }
 

@@ -59,13 +59,8 @@ final class MappingFilters {
           SequenceFilters.flatten(SequenceFilters.flatten(args.list(), 1, true), 0, true)
               .reversed()
               .stream()
-              .reduce(
-                  (strong, weak) ->
-                      merge(
-                          weak,
-                          strong,
-                          args.flag("recursive"),
-                          args.string("list_merge", "replace")))
+              .reduce((strong, weak) ->
+                  merge(weak, strong, args.flag("recursive"), args.string("list_merge", "replace")))
               .orElseGet(Py::dict);
       case "extract" -> {
         Object more = args.has("morekeys") ? args.get("morekeys") : List.of();
@@ -130,19 +125,18 @@ final class MappingFilters {
       return all;
     }
     Py.mapping(strong)
-        .forEach(
-            (key, value) ->
-                all.merge(
-                    key,
-                    value,
-                    (old, _) ->
-                        switch (old) {
-                          case Map<?, ?> _ when recursive && value instanceof Map<?, ?> ->
-                              merge(old, value, true, lists);
-                          case List<?> before when value instanceof List<?> added ->
-                              mergeLists(before, added, lists);
-                          default -> value;
-                        }));
+        .forEach((key, value) ->
+            all.merge(
+                key,
+                value,
+                (old, _) ->
+                    switch (old) {
+                      case Map<?, ?> _ when recursive && value instanceof Map<?, ?> ->
+                          merge(old, value, true, lists);
+                      case List<?> before when value instanceof List<?> added ->
+                          mergeLists(before, added, lists);
+                      default -> value;
+                    }));
     return all;
   }
 

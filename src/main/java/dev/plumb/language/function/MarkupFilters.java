@@ -55,18 +55,16 @@ final class MarkupFilters {
             Py.mapping(value).entrySet().stream()
                 .filter(
                     entry -> entry.getValue() != Py.NONE && !(entry.getValue() instanceof PyError))
-                .map(
-                    entry ->
-                        attributeName(entry.getKey()) + "=\"" + escape(entry.getValue()) + "\"")
+                .map(entry ->
+                    attributeName(entry.getKey()) + "=\"" + escape(entry.getValue()) + "\"")
                 .collect(Collectors.joining(" "));
         yield !all.isEmpty() && args.flag("autospace", true) ? " " + all : all;
       }
       case "urlize" ->
           LINK.matcher(escape(value))
-              .replaceAll(
-                  word ->
-                      Matcher.quoteReplacement(
-                          word.group(1) + link(word.group(2), args) + word.group(3)));
+              .replaceAll(word ->
+                  Matcher.quoteReplacement(
+                      word.group(1) + link(word.group(2), args) + word.group(3)));
       default -> throw Signatures.unimplemented(name);
     };
   }

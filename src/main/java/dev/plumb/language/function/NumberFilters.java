@@ -72,11 +72,10 @@ final class NumberFilters {
     return (value instanceof String text
             ? PyNumbers.parseInteger(text, base)
             : Optional.<Object>empty())
-        .or(
-            () ->
-                PyNumbers.toFloat(value)
-                    .filter(Double::isFinite)
-                    .map(real -> PyNumbers.of(PyNumbers.exact(real).toBigInteger())))
+        .or(() ->
+            PyNumbers.toFloat(value)
+                .filter(Double::isFinite)
+                .map(real -> PyNumbers.of(PyNumbers.exact(real).toBigInteger())))
         .orElse(otherwise);
   }
 

@@ -75,13 +75,12 @@ public final class PathFilters {
       case "expandvars" ->
           Pattern.compile("\\$(\\w+|\\{[^}]*\\})")
               .matcher(text)
-              .replaceAll(
-                  found ->
-                      Matcher.quoteReplacement(
-                          around
-                              .controller()
-                              .env(found.group(1).replaceAll("[{}]", ""))
-                              .orElse(found.group())));
+              .replaceAll(found ->
+                  Matcher.quoteReplacement(
+                      around
+                          .controller()
+                          .env(found.group(1).replaceAll("[{}]", ""))
+                          .orElse(found.group())));
       case "fileglob" ->
           Py.list(
               around.controller().matching(text, List.of(".")).stream()
@@ -155,10 +154,9 @@ public final class PathFilters {
     List<String> first = all.getFirst();
     long count =
         IntStream.range(0, first.size())
-            .takeWhile(
-                i ->
-                    all.stream()
-                        .allMatch(parts -> i < parts.size() && parts.get(i).equals(first.get(i))))
+            .takeWhile(i ->
+                all.stream()
+                    .allMatch(parts -> i < parts.size() && parts.get(i).equals(first.get(i))))
             .count();
     return (paths.getFirst().startsWith("/") ? "/" : "")
         + String.join("/", first.subList(0, (int) count));
@@ -215,9 +213,8 @@ public final class PathFilters {
     }
     return (value instanceof Map<?, ?> ? Py.pairs(value) : Py.items(value))
         .stream()
-            .map(
-                pair ->
-                    inQuery(PyOperators.item(pair, 0L)) + "=" + inQuery(PyOperators.item(pair, 1L)))
+            .map(pair ->
+                inQuery(PyOperators.item(pair, 0L)) + "=" + inQuery(PyOperators.item(pair, 1L)))
             .collect(Collectors.joining("&"));
   }
 

@@ -65,9 +65,8 @@ final class SequenceFilters {
       case "min", "max" -> {
         int sign = name.equals("min") ? -1 : 1;
         yield items.stream()
-            .reduce(
-                (best, next) ->
-                    sign * Py.compare(key.apply(next), key.apply(best)) > 0 ? next : best)
+            .reduce((best, next) ->
+                sign * Py.compare(key.apply(next), key.apply(best)) > 0 ? next : best)
             .orElseGet(SequenceFilters::empty);
       }
       case "sort" -> {

@@ -46,10 +46,8 @@ final class StringFilters {
       case "lower", "upper", "capitalize" -> StringMethods.call(text, name);
       case "title" ->
           WORD.matcher(text)
-              .replaceAll(
-                  word ->
-                      Matcher.quoteReplacement(
-                          Py.str(StringMethods.call(word.group(), "capitalize"))));
+              .replaceAll(word ->
+                  Matcher.quoteReplacement(Py.str(StringMethods.call(word.group(), "capitalize"))));
       case "trim" -> StringMethods.call(text, "strip", args.get("chars", Py.NONE));
       case "center" -> StringMethods.call(text, name, args.get("width", 80L));
       case "replace" ->
@@ -80,9 +78,8 @@ final class StringFilters {
       case "comment" -> {
         Map<String, Object> parts = new LinkedHashMap<>(args.named());
         parts.keySet().removeAll(List.of("value", "style"));
-        parts.replaceAll(
-            (part, given) ->
-                part.endsWith("_count") ? NumberFilters.toInteger(given, 10, given) : given);
+        parts.replaceAll((part, given) ->
+            part.endsWith("_count") ? NumberFilters.toInteger(given, 10, given) : given);
         yield CommentLayout.of(Py.str(args.get("style", "plain")), parts).apply(Py.string(value));
       }
       default -> throw Signatures.unimplemented(name);

@@ -67,15 +67,13 @@ final class TableLookups {
     values.putAll(sections.get(section));
     List<String> found =
         values.keySet().stream()
-            .filter(
-                key ->
-                    term.flag("re", false)
-                        ? RegexFilters.search(term.key(), key, CallArgs.of(), Matcher::lookingAt)
-                        : key.equals(name(term.key(), term)))
+            .filter(key ->
+                term.flag("re", false)
+                    ? RegexFilters.search(term.key(), key, CallArgs.of(), Matcher::lookingAt)
+                    : key.equals(name(term.key(), term)))
             .map(key -> values.getOrDefault(key, ""))
-            .map(
-                value ->
-                    term.flag("interpolation", true) ? interpolated(value, values, term) : value)
+            .map(value ->
+                term.flag("interpolation", true) ? interpolated(value, values, term) : value)
             .toList();
     if (found.equals(List.of(NO_VALUE))) {
       return List.of();
@@ -119,19 +117,18 @@ final class TableLookups {
   private static String interpolated(String value, Map<String, String> values, LookupTerm term) {
     return REFERENCE
         .matcher(value)
-        .replaceAll(
-            reference -> {
-              if (reference.group().equals("%%")) {
-                return "%";
-              }
-              String other =
-                  reference.group(1) == null ? null : values.get(name(reference.group(1), term));
-              if (other == null) {
-                throw PyError.failure(
-                    "A value has a \"%\" that names no other value. Set interpolation=false.");
-              }
-              return Matcher.quoteReplacement(interpolated(other, values, term));
-            });
+        .replaceAll(reference -> {
+          if (reference.group().equals("%%")) {
+            return "%";
+          }
+          String other =
+              reference.group(1) == null ? null : values.get(name(reference.group(1), term));
+          if (other == null) {
+            throw PyError.failure(
+                "A value has a \"%\" that names no other value. Set interpolation=false.");
+          }
+          return Matcher.quoteReplacement(interpolated(other, values, term));
+        });
   }
 
   static List<?> csv(Object written, CallArgs args, Surroundings around) {

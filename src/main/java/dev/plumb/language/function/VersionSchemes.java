@@ -49,11 +49,8 @@ final class VersionSchemes {
           LOOSE
               .matcher(version)
               .results()
-              .map(
-                  part ->
-                      Character.isDigit(part.group().charAt(0))
-                          ? number(part.group())
-                          : part.group())
+              .map(part ->
+                  Character.isDigit(part.group().charAt(0)) ? number(part.group()) : part.group())
               .toList();
       case "strict" -> {
         Matcher parts = parts(STRICT, version, scheme);
@@ -96,11 +93,10 @@ final class VersionSchemes {
     return text == null
         ? List.of()
         : Stream.of(text.split("\\."))
-            .map(
-                part ->
-                    part.matches("\\d+")
-                        ? List.of(numbersLast, number(part))
-                        : List.of(!numbersLast, part))
+            .map(part ->
+                part.matches("\\d+")
+                    ? List.of(numbersLast, number(part))
+                    : List.of(!numbersLast, part))
             .toList();
   }
 

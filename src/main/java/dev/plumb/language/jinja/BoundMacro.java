@@ -35,15 +35,14 @@ record BoundMacro(Statement.Macro macro, Interpreter interpreter, LocalVariables
     variables.set("kwargs", others);
     macro
         .parameters()
-        .forEach(
-            (name, otherwise) ->
-                variables.set(
-                    name,
-                    args.named().containsKey(name)
-                        ? args.get(name)
-                        : otherwise
-                            .map(value -> interpreter.expressions().evaluate(value, variables))
-                            .orElseGet(() -> missing(name))));
+        .forEach((name, otherwise) ->
+            variables.set(
+                name,
+                args.named().containsKey(name)
+                    ? args.get(name)
+                    : otherwise
+                        .map(value -> interpreter.expressions().evaluate(value, variables))
+                        .orElseGet(() -> missing(name))));
     return interpreter.called(macro.body(), variables);
   }
 

@@ -156,10 +156,9 @@ final class ExpressionEvaluator {
     value = value != null ? value : Globals.find(name, host);
     return value != null
         ? value
-        : PyError.undefined(
-            () ->
-                "The variable '%s' is undefined.%s\nSet it, or specify a default:\n    %s | default('...')"
-                    .formatted(name, DidYouMean.suggestion(name, host.suggestions()), name));
+        : PyError.undefined(() ->
+            "The variable '%s' is undefined.%s\nSet it, or specify a default:\n    %s | default('...')"
+                .formatted(name, DidYouMean.suggestion(name, host.suggestions()), name));
   }
 
   private Object bound(Optional<Expr> bound, LocalVariables in) {

@@ -84,12 +84,11 @@ public final class Interpreter {
     Expr expression = ((Statement.Print) template.tree().body().getFirst()).value();
     ExpressionEvaluator evaluator = new ExpressionEvaluator(template, host, true);
     LocalVariables variables = new LocalVariables(host::variable);
-    return captured(
-        out ->
-            out.add(
-                onlyTruth
-                    ? evaluator.condition(expression, variables)
-                    : evaluator.evaluate(expression, variables)));
+    return captured(out ->
+        out.add(
+            onlyTruth
+                ? evaluator.condition(expression, variables)
+                : evaluator.evaluate(expression, variables)));
   }
 
   private static Object captured(Consumer<NativeOutput> work) {
@@ -304,15 +303,14 @@ public final class Interpreter {
 
   private LoadedTemplate required(Expr names, LocalVariables in) {
     return find(names, in)
-        .orElseThrow(
-            () ->
-                expressions.placed(
-                    PyError.failure(
-                        "There is no template %s. It was searched in:\n    %s"
-                            .formatted(
-                                Py.repr(expressions.evaluate(names, in)),
-                                String.join("\n    ", host.folders("templates")))),
-                    names));
+        .orElseThrow(() ->
+            expressions.placed(
+                PyError.failure(
+                    "There is no template %s. It was searched in:\n    %s"
+                        .formatted(
+                            Py.repr(expressions.evaluate(names, in)),
+                            String.join("\n    ", host.folders("templates")))),
+                names));
   }
 
   /** Returns the interpreter of an included or imported template. */
@@ -328,8 +326,7 @@ public final class Interpreter {
     Exports exports = new Exports(imported.top::own, captured(imported::run));
     statement
         .names()
-        .forEach(
-            (local, name) ->
-                in.set(local, name.isEmpty() ? exports : PyOperators.attribute(exports, name)));
+        .forEach((local, name) ->
+            in.set(local, name.isEmpty() ? exports : PyOperators.attribute(exports, name)));
   }
 }

@@ -73,12 +73,11 @@ public final class ControllerCalls {
           when name.matches("lookup|query|q")
               && args.get(0, "").orElse(null) instanceof Expr.Str(String lookup) ->
           Optional.of(shortName(lookup))
-              .filter(
-                  each ->
-                      LOOKUPS.contains(each)
-                          || (FILE_LOOKUPS.contains(each)
-                              && args.get(1, "").orElse(null) instanceof Expr.Str(String path)
-                              && path.matches("(?s)~?/.*")));
+              .filter(each ->
+                  LOOKUPS.contains(each)
+                      || (FILE_LOOKUPS.contains(each)
+                          && args.get(1, "").orElse(null) instanceof Expr.Str(String path)
+                          && path.matches("(?s)~?/.*")));
       default -> Optional.empty();
     };
   }

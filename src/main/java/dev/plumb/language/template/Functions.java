@@ -179,12 +179,11 @@ public final class Functions {
 
     /** What a function makes of a secret is secret too. */
     private static void registerTexts(Value value, Consumer<String> secrets) {
-      value.forEachScalar(
-          part -> {
-            if (part instanceof Value.Text text) {
-              secrets.accept(text.text());
-            }
-          });
+      value.forEachScalar(part -> {
+        if (part instanceof Value.Text text) {
+          secrets.accept(text.text());
+        }
+      });
     }
 
     private String howMany() {

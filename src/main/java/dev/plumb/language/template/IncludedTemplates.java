@@ -54,9 +54,8 @@ final class IncludedTemplates implements TemplateLoader {
             .find(name, folders)
             .map(path -> rendering.controller().file(path, folders));
     // Its lines are not shown, because the file may have been encrypted.
-    text.ifPresent(
-        found ->
-            rendering.included().put(name, TemplateSource.file(SourceText.hidden(name, found))));
+    text.ifPresent(found ->
+        rendering.included().put(name, TemplateSource.file(SourceText.hidden(name, found))));
     return text.orElse(null);
   }
 

@@ -48,27 +48,25 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
   /** Adds the translation of the expression at an index to its error, if there is one. */
   Diagnostic added(Diagnostic problem, TemplateSource written, int index) {
     return site(written, index)
-        .flatMap(
-            site ->
-                builtIn(site, index - site.start(), problem)
-                    .or(() -> loop(site, written))
-                    .or(() -> translated(site))
-                    .map(code -> problem.withDetail(cause(problem) + offer(written, site, code))))
+        .flatMap(site ->
+            builtIn(site, index - site.start(), problem)
+                .or(() -> loop(site, written))
+                .or(() -> translated(site))
+                .map(code -> problem.withDetail(cause(problem) + offer(written, site, code))))
         .orElse(problem);
   }
 
   /** FreeMarker reads one bar as "or", so it ignores a filter after a value that is true. */
   Optional<Diagnostic> ofBar(TemplateSource written) {
     return firstFilter(written)
-        .map(
-            index ->
-                added(
-                    Diagnostic.warning(
-                        ProblemKind.MIXED_OPERANDS.summary(),
-                        written.placeOf(index, 1),
-                        "\"|\" means \"or\", and applies no filter."),
-                    written,
-                    index));
+        .map(index ->
+            added(
+                Diagnostic.warning(
+                    ProblemKind.MIXED_OPERANDS.summary(),
+                    written.placeOf(index, 1),
+                    "\"|\" means \"or\", and applies no filter."),
+                written,
+                index));
   }
 
   /** Returns the index of the first filter that can follow a boolean. */
@@ -79,12 +77,11 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
             : CodeSpan.in(written.text());
     return spans.stream()
         .filter(span -> span.kind() != CodeSpan.Kind.UNPARSED)
-        .flatMap(
-            span ->
-                FILTER
-                    .matcher(withoutStrings(span.text()))
-                    .results()
-                    .map(bar -> span.start() + bar.start()))
+        .flatMap(span ->
+            FILTER
+                .matcher(withoutStrings(span.text()))
+                .results()
+                .map(bar -> span.start() + bar.start()))
         .findFirst();
   }
 
@@ -105,11 +102,10 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
   Optional<String> translated(String tag, FreeMarkerSyntax syntax) {
     return translation
         .apply(tag)
-        .map(
-            code ->
-                code.startsWith("${")
-                    ? syntax.interpolation(Interpolation.inner(code))
-                    : syntax.tag(code.substring(1, code.length() - 1)));
+        .map(code ->
+            code.startsWith("${")
+                ? syntax.interpolation(Interpolation.inner(code))
+                : syntax.tag(code.substring(1, code.length() - 1)));
   }
 
   private static Optional<Site> site(TemplateSource written, int index) {
@@ -156,10 +152,9 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
       return Optional.of(jinja.substring(0, jinja.length() - ".items()".length()));
     }
     return (site.isCondition() ? translation.apply(jinja) : value(jinja))
-        .or(
-            () ->
-                Optional.of(wordByWord(jinja))
-                    .filter(code -> !HABIT.matcher(withoutStrings(code)).find()))
+        .or(() ->
+            Optional.of(wordByWord(jinja))
+                .filter(code -> !HABIT.matcher(withoutStrings(code)).find()))
         .filter(code -> !code.equals(jinja));
   }
 
@@ -172,15 +167,14 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
     return Pattern.compile(
             STRING + "|\\b(?:and|or)\\b|\\bnot +(?![^&|]*?[=<>])|\\s*\\|\\s*title\\b")
         .matcher(mixture)
-        .replaceAll(
-            word ->
-                switch (word.group().replaceAll("[\\s|]", "")) {
-                  case "and" -> "&&";
-                  case "or" -> "||";
-                  case "not" -> "!";
-                  case "title" -> "?capitalize";
-                  default -> Matcher.quoteReplacement(word.group());
-                });
+        .replaceAll(word ->
+            switch (word.group().replaceAll("[\\s|]", "")) {
+              case "and" -> "&&";
+              case "or" -> "||";
+              case "not" -> "!";
+              case "title" -> "?capitalize";
+              default -> Matcher.quoteReplacement(word.group());
+            });
   }
 
   /** Translates a filter that is written as a built-in, such as {@code name?upper}. */
@@ -197,10 +191,9 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
     String operand = code.substring(from, mark);
     return Optional.ofNullable(SIMILAR.get(call.group(1)))
         .map(similar -> operand + similar)
-        .or(
-            () ->
-                value("OPERAND | " + call.group().substring(1))
-                    .map(it -> it.replace("OPERAND", operand)))
+        .or(() ->
+            value("OPERAND | " + call.group().substring(1))
+                .map(it -> it.replace("OPERAND", operand)))
         .map(replaced -> code.substring(0, from) + replaced + code.substring(call.end()));
   }
 
@@ -225,17 +218,15 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
         .matcher(written.text().substring(0, site.start()))
         .results()
         .reduce((_, later) -> later)
-        .map(
-            list ->
-                LOOP.matcher(wordByWord(site.expression()))
-                    .replaceAll(
-                        member ->
-                            list.group(1)
-                                + switch (member.group(1)) {
-                                  case "index" -> "?counter";
-                                  case "index0" -> "?index";
-                                  default -> "?is_" + member.group(1);
-                                }));
+        .map(list ->
+            LOOP.matcher(wordByWord(site.expression()))
+                .replaceAll(member ->
+                    list.group(1)
+                        + switch (member.group(1)) {
+                          case "index" -> "?counter";
+                          case "index0" -> "?index";
+                          default -> "?is_" + member.group(1);
+                        }));
   }
 
   private static String withoutStrings(String code) {

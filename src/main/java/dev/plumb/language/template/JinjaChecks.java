@@ -107,11 +107,10 @@ final class JinjaChecks {
     try {
       LoadedTemplate template = load(compiler, written);
       return !template.tree().body().stream()
-              .allMatch(
-                  each ->
-                      each instanceof Statement.Verbatim
-                          || each instanceof Statement.Print
-                          || each instanceof Statement.Assign)
+              .allMatch(each ->
+                  each instanceof Statement.Verbatim
+                      || each instanceof Statement.Print
+                      || each instanceof Statement.Assign)
           || expressions(template).stream().anyMatch(JinjaChecks::branches);
     } catch (PyError | StackOverflowError _) {
       return false;

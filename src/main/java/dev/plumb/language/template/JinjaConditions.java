@@ -70,12 +70,11 @@ final class JinjaConditions {
         !hasCode(condition.text())
             ? condition.text()
             : PART.matcher(condition.text())
-                .replaceAll(
-                    part ->
-                        part.group(1) == null
-                            ? "$0"
-                            : Matcher.quoteReplacement(
-                                code(render(part.group(), condition), inserted)));
+                .replaceAll(part ->
+                    part.group(1) == null
+                        ? "$0"
+                        : Matcher.quoteReplacement(
+                            code(render(part.group(), condition), inserted)));
     return Interpreter.condition(
         variables
             .rendering()
@@ -122,9 +121,8 @@ final class JinjaConditions {
   private Value.Text written(String text) {
     return variables
         .written(text)
-        .orElseThrow(
-            () ->
-                PyError.failure(
-                    "A template inserts a computed string into the condition, where it would be code. Write the condition without {{ }}."));
+        .orElseThrow(() ->
+            PyError.failure(
+                "A template inserts a computed string into the condition, where it would be code. Write the condition without {{ }}."));
   }
 }

@@ -145,10 +145,9 @@ final class RenderErrors {
     return rendering
         .scope()
         .lookup(name)
-        .map(
-            value ->
-                "\nThe variable \"%1$s\"%2$s hides the function %1$s(). To call it, rename the variable."
-                    .formatted(name, value.place().known() ? " of " + value.place() : ""))
+        .map(value ->
+            "\nThe variable \"%1$s\"%2$s hides the function %1$s(). To call it, rename the variable."
+                .formatted(name, value.place().known() ? " of " + value.place() : ""))
         .orElse("");
   }
 

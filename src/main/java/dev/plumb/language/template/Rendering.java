@@ -303,12 +303,9 @@ final class Rendering implements TemplateHashModel {
         scope
             .complete(entries, path, Optional.empty())
             .map()
-            .forEach(
-                (key, item) ->
-                    attempt.attempt(
-                        () ->
-                            map.put(
-                                key, renderDeep(item, path.isEmpty() ? "" : path + "." + key))));
+            .forEach((key, item) ->
+                attempt.attempt(
+                    () -> map.put(key, renderDeep(item, path.isEmpty() ? "" : path + "." + key))));
         attempt.throwCollected();
         map.values().removeIf(Rendering::isOmitted);
         yield new Value.Entries(map, entries.keyPlaces(), entries.open(), entries.place());

@@ -91,14 +91,13 @@ final class TemplateSyntaxErrors {
     String detail =
         shell
             .at(written.indexOf(line, column))
-            .map(
-                found ->
-                    "\"%s\" is not a template. To pass it to the shell, write:%s%s%s"
-                        .formatted(
-                            found.text(),
-                            shell.offer(found),
-                            shell.others(found),
-                            shell.squareBrackets()))
+            .map(found ->
+                "\"%s\" is not a template. To pass it to the shell, write:%s%s%s"
+                    .formatted(
+                        found.text(),
+                        shell.offer(found),
+                        shell.others(found),
+                        shell.squareBrackets()))
             .orElseGet(() -> describe(e.getEditorMessage(), written, line, column));
     boolean past = written.text().lines().skip(line - 1).findFirst().orElse("").length() < column;
     Place place =

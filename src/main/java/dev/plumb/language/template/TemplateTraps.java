@@ -144,14 +144,11 @@ public final class TemplateTraps {
 
   private List<Diagnostic> problems(TemplateSource written, TemplateCompiler.Compiled compiled) {
     return compiled.traps().stream()
-        .map(
-            found ->
-                problem(
-                    found,
-                    written.placeAt(
-                        found.line(),
-                        found.column() - (found.line() == 1 ? compiled.shift() : 0),
-                        1)))
+        .map(found ->
+            problem(
+                found,
+                written.placeAt(
+                    found.line(), found.column() - (found.line() == 1 ? compiled.shift() : 0), 1)))
         .toList();
   }
 

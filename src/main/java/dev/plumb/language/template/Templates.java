@@ -267,12 +267,11 @@ public final class Templates {
   /** Returns the syntax errors of every template in a value, without rendering. */
   public List<Diagnostic> check(Value value) {
     Diagnostics problems = new Diagnostics();
-    value.forEachScalar(
-        part -> {
-          if (part instanceof Value.Text text && text.template()) {
-            check(TemplateSource.text(text), problems);
-          }
-        });
+    value.forEachScalar(part -> {
+      if (part instanceof Value.Text text && text.template()) {
+        check(TemplateSource.text(text), problems);
+      }
+    });
     return problems.all();
   }
 
@@ -281,18 +280,16 @@ public final class Templates {
    */
   public List<Diagnostic> checkJinja(Value value, Predicate<String> isVariable) {
     List<Diagnostic> found = new ArrayList<>();
-    value.forEachScalar(
-        part -> {
-          if (part instanceof Value.Text text && text.template() && !isJinja(text.place())) {
-            JinjaExpression.in(text.text()).stream()
-                .map(
-                    each ->
-                        compiler
-                            .advice()
-                            .problem(TemplateSource.text(text), each, isVariable.test(each.name())))
-                .forEach(found::add);
-          }
-        });
+    value.forEachScalar(part -> {
+      if (part instanceof Value.Text text && text.template() && !isJinja(text.place())) {
+        JinjaExpression.in(text.text()).stream()
+            .map(each ->
+                compiler
+                    .advice()
+                    .problem(TemplateSource.text(text), each, isVariable.test(each.name())))
+            .forEach(found::add);
+      }
+    });
     return found;
   }
 
@@ -347,12 +344,11 @@ public final class Templates {
   /** Returns whether the Jinja2 in a value may leave a part unevaluated, or omit an argument. */
   public boolean hasBranches(Value value) {
     List<Value.Text> texts = new ArrayList<>();
-    value.forEachScalar(
-        part -> {
-          if (part instanceof Value.Text text && text.template() && isJinja(text.place())) {
-            texts.add(text);
-          }
-        });
+    value.forEachScalar(part -> {
+      if (part instanceof Value.Text text && text.template() && isJinja(text.place())) {
+        texts.add(text);
+      }
+    });
     return texts.stream()
         .anyMatch(text -> JinjaChecks.hasBranches(compiler.jinja(), TemplateSource.text(text)));
   }

@@ -122,12 +122,11 @@ final class TextTraps {
         .results()
         .filter(code -> code.group(1) == null || isVariable.test(code.group(1)))
         .findFirst()
-        .ifPresent(
-            code ->
-                asText(
-                    code,
-                    "For square brackets, the first line must be exactly:\n    "
-                        + FreeMarkerSyntax.MARKER));
+        .ifPresent(code ->
+            asText(
+                code,
+                "For square brackets, the first line must be exactly:\n    "
+                    + FreeMarkerSyntax.MARKER));
   }
 
   /** A name that the script sets or reads without braces, or that is also inserted, is its own. */
@@ -163,17 +162,15 @@ final class TextTraps {
           .matcher(plain)
           .results()
           .findFirst()
-          .ifPresent(
-              code ->
-                  asText(
-                      code,
-                      advice
-                          .translated(code.group(), syntax)
-                          .map(
-                              ours ->
-                                  "It looks like Jinja2. In FreeMarker, write:\n    "
-                                      + written.pasteable(ours))
-                          .orElse("It looks like Jinja2, but plumb's templates are FreeMarker.")));
+          .ifPresent(code ->
+              asText(
+                  code,
+                  advice
+                      .translated(code.group(), syntax)
+                      .map(ours ->
+                          "It looks like Jinja2. In FreeMarker, write:\n    "
+                              + written.pasteable(ours))
+                      .orElse("It looks like Jinja2, but plumb's templates are FreeMarker.")));
     } else if (written.kind() == TemplateSource.Kind.FILE) {
       found.add(advice.problem(written, expressions.getFirst(), false));
     }

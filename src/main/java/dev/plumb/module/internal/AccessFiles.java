@@ -31,21 +31,19 @@ final class AccessFiles {
     effects
         .changes(change -> change.file().isPresent())
         .map(change -> change.file().orElseThrow())
-        .forEach(
-            text -> {
-              withText.add(text.path());
-              access(text.path())
-                  .filter(_ -> gainsRule(text))
-                  .ifPresent(what -> effects.add(Kind.GRANT, what));
-            });
+        .forEach(text -> {
+          withText.add(text.path());
+          access(text.path())
+              .filter(_ -> gainsRule(text))
+              .ifPresent(what -> effects.add(Kind.GRANT, what));
+        });
     if (withText.isEmpty()
         && effects.has(change -> !Change.PERMISSIONS.contains(change.property()))) {
       footprint.paths().stream()
-          .filter(
-              use ->
-                  use.access() == PathUse.Access.WRITES
-                      || use.access() == PathUse.Access.EDITS
-                      || use.access() == PathUse.Access.CREATES)
+          .filter(use ->
+              use.access() == PathUse.Access.WRITES
+                  || use.access() == PathUse.Access.EDITS
+                  || use.access() == PathUse.Access.CREATES)
           .flatMap(use -> access(use.path()).stream())
           .forEach(what -> effects.add(Kind.GRANT, what));
     }

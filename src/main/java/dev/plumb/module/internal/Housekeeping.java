@@ -71,13 +71,12 @@ public enum Housekeeping {
   public static List<Change> without(List<Change> changes) {
     return changes.stream()
         .filter(change -> !hasProperty(change.property()))
-        .map(
-            change ->
-                change.as(
-                    change.property(),
-                    change.steps().stream()
-                        .filter(step -> !updatesLists(step) && !marks(step))
-                        .toList()))
+        .map(change ->
+            change.as(
+                change.property(),
+                change.steps().stream()
+                    .filter(step -> !updatesLists(step) && !marks(step))
+                    .toList()))
         .toList();
   }
 

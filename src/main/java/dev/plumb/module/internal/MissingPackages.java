@@ -63,11 +63,10 @@ public final class MissingPackages {
     return PROGRAM
         .matcher(errors)
         .results()
-        .map(
-            found ->
-                found.group(1) == null
-                    ? adviceFor(found.group(2))
-                    : advice(found.group(1), "BusyBox has only a part of"))
+        .map(found ->
+            found.group(1) == null
+                ? adviceFor(found.group(2))
+                : advice(found.group(1), "BusyBox has only a part of"))
         .filter(line -> !line.isEmpty())
         .findFirst()
         .orElse("");

@@ -84,12 +84,11 @@ public interface ShowsLines<S extends Record, T> {
   /** Returns the files that the steps of a change write. */
   static List<Lines> written(Change change) {
     return change.steps().stream()
-        .<Lines>mapMulti(
-            (step, all) -> {
-              if (step instanceof Step.Write write) {
-                all.accept(new Lines.Written(write.path(), write.content()));
-              }
-            })
+        .<Lines>mapMulti((step, all) -> {
+          if (step instanceof Step.Write write) {
+            all.accept(new Lines.Written(write.path(), write.content()));
+          }
+        })
         .toList();
   }
 

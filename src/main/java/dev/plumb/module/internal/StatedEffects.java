@@ -63,12 +63,10 @@ public final class StatedEffects {
 
   /** Returns whether a step of the call is such a command, or may be. */
   public boolean runs(Predicate<List<String>> words) {
-    return has(
-        change ->
-            change.steps().stream()
-                .anyMatch(
-                    step ->
-                        step instanceof Step.Run(Command command) && words.test(command.words())));
+    return has(change ->
+        change.steps().stream()
+            .anyMatch(
+                step -> step instanceof Step.Run(Command command) && words.test(command.words())));
   }
 
   public void add(Kind kind, Object object) {
@@ -101,10 +99,9 @@ public final class StatedEffects {
   /** States the restart of a daemon that a rolling restart manages. */
   public void restartsRolling(String unit) {
     addIf(
-        runs(
-            words ->
-                words.getFirst().equals("systemctl")
-                    && (words.contains("restart") || words.contains("stop"))),
+        runs(words ->
+            words.getFirst().equals("systemctl")
+                && (words.contains("restart") || words.contains("stop"))),
         Kind.RESTART,
         unit.replaceFirst("\\.service$", ""));
   }

@@ -134,11 +134,10 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
     return now.isEmpty()
         ? open.contains(Integer.toString(former.port)) && !deaf.contains(former.program)
         : now.stream()
-            .allMatch(
-                each ->
-                    !each.program.equals(former.program)
-                        && each.answer.matches("[23]..")
-                        && each.works());
+            .allMatch(each ->
+                !each.program.equals(former.program)
+                    && each.answer.matches("[23]..")
+                    && each.works());
   }
 
   /** Returns whether a server has the same routes as before, and lacks what a site served then. */
@@ -165,11 +164,9 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
   public boolean hasMovedSince(WebAnswers before) {
     return before.sites.stream()
         .filter(former -> find(former).isEmpty())
-        .anyMatch(
-            former ->
-                sites.stream()
-                    .anyMatch(
-                        each -> each.name.equals(former.name) && before.find(each).isEmpty()));
+        .anyMatch(former ->
+            sites.stream()
+                .anyMatch(each -> each.name.equals(former.name) && before.find(each).isEmpty()));
   }
 
   /** Returns whether a site has begun to answer 503 on purpose. */

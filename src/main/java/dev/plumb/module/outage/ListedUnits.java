@@ -70,13 +70,10 @@ final class ListedUnits {
         .lines()
         .map(line -> line.split("=", 2))
         .filter(pair -> pair.length == 2)
-        .forEach(
-            pair ->
-                // A timer has a line for each of its times.
-                properties.merge(
-                    pair[0],
-                    pair[1],
-                    (one, next) -> pair[0].startsWith("Timers") ? one + next : next));
+        .forEach(pair ->
+            // A timer has a line for each of its times.
+            properties.merge(
+                pair[0], pair[1], (one, next) -> pair[0].startsWith("Timers") ? one + next : next));
     Shown unit = new Shown(properties);
     described.put(unit.get("Id"), unit);
   }
@@ -109,11 +106,10 @@ final class ListedUnits {
     return name.contains("@")
         && !unit.isEnabled()
         && triggers(unit, ".socket")
-            .anyMatch(
-                socket ->
-                    socket
-                        .map(found -> found.get("Accept").equals("yes"))
-                        .orElse(name.matches(".*@\\d+([-.].*)")));
+            .anyMatch(socket ->
+                socket
+                    .map(found -> found.get("Accept").equals("yes"))
+                    .orElse(name.matches(".*@\\d+([-.].*)")));
   }
 
   /** Returns the units of a type that start one; those that were not described are empty. */
@@ -203,12 +199,11 @@ final class ListedUnits {
               get("Transient").equals("yes"),
               Trait.UNTRIED,
               time(get("ConditionTimestamp")) == 0)
-          .forEach(
-              (trait, holds) -> {
-                if (holds) {
-                  traits.add(trait);
-                }
-              });
+          .forEach((trait, holds) -> {
+            if (holds) {
+              traits.add(trait);
+            }
+          });
       return traits;
     }
 

@@ -119,11 +119,10 @@ public final class ServiceCommands {
     List<String> names =
         first.services().values().stream()
             .filter(each -> each.kind() == Kind.UNIT && each.name().endsWith(".service"))
-            .filter(
-                each ->
-                    each.changed() > 0
-                        || edited.contains(each.name())
-                        || orders.stream().anyMatch(order -> order.names(each)))
+            .filter(each ->
+                each.changed() > 0
+                    || edited.contains(each.name())
+                    || orders.stream().anyMatch(order -> order.names(each)))
             .map(ServiceStatus::name)
             .toList();
     return names.size() > MAX_LISTED

@@ -102,10 +102,9 @@ public record ServiceComparison(
   /** Returns the orders for the manager of a service. A user and the system can share a name. */
   private Stream<ServiceOrder> ordersFor(ServiceStatus service) {
     return orders.stream()
-        .filter(
-            order ->
-                service.kind() == Kind.CONTAINER
-                    || ServiceCommands.isForUser(order) != service.user().isEmpty());
+        .filter(order ->
+            service.kind() == Kind.CONTAINER
+                || ServiceCommands.isForUser(order) != service.user().isEmpty());
   }
 
   private boolean isRebooted() {
@@ -254,11 +253,10 @@ public record ServiceComparison(
                 : service.endedCleanly() ? stopped() : down("has ended" + ending());
         case REMOVED ->
             lastEvent()
-                .filter(
-                    status ->
-                        ranBefore
-                            && !status.equals(ServiceList.KILLED)
-                            && !ServiceList.isCleanStatus(status))
+                .filter(status ->
+                    ranBefore
+                        && !status.equals(ServiceList.KILLED)
+                        && !ServiceList.isCleanStatus(status))
                 .map(status -> down("has ended with exit status " + status + ", and is gone"))
                 .orElse(FINE);
       };

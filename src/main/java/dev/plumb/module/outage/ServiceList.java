@@ -177,12 +177,11 @@ public record ServiceList(
   /** Returns this list with what a later one shows of the units that it has only named. */
   public ServiceList describedBy(ServiceList later) {
     Map<String, ServiceStatus> all = new TreeMap<>(services);
-    later.services.forEach(
-        (title, now) ->
-            all.computeIfPresent(
-                title,
-                (_, own) ->
-                    own.isOnlyNamed() && !now.isOnlyNamed() ? own.describedBy(now, time) : own));
+    later.services.forEach((title, now) ->
+        all.computeIfPresent(
+            title,
+            (_, own) ->
+                own.isOnlyNamed() && !now.isOnlyNamed() ? own.describedBy(now, time) : own));
     return new ServiceList(
         time, isRoot, boot, system, dockerd, users, unread, all, lastEvents, ports, isEarly);
   }

@@ -41,9 +41,8 @@ public record ServiceOrder(Kind kind, boolean starts, Set<String> words, boolean
         .filter(use -> use.access() == ResourceUse.Access.REMOVES)
         .map(ResourceUse::resource)
         .filter(resource -> resource.kind().equals(Resource.RUNNING_SERVICE))
-        .map(
-            unit ->
-                new ServiceOrder(Kind.UNIT, false, Set.of(ServiceStatus.stem(unit.name())), true))
+        .map(unit ->
+            new ServiceOrder(Kind.UNIT, false, Set.of(ServiceStatus.stem(unit.name())), true))
         .toList();
   }
 

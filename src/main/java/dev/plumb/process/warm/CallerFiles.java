@@ -28,12 +28,11 @@ final class CallerFiles {
     List<String> texts = new ArrayList<>(request.command());
     request
         .variables()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith("PLUMB_") || name.startsWith("ANSIBLE_")) {
-                texts.add(name + "=" + value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith("PLUMB_") || name.startsWith("ANSIBLE_")) {
+            texts.add(name + "=" + value);
+          }
+        });
     for (String name : List.of("plumb.yml", "plumb.yaml", "ansible.cfg")) {
       if (Files.isRegularFile(directory.resolve(name))) {
         texts.add(Files.readString(directory.resolve(name), StandardCharsets.ISO_8859_1));

@@ -93,12 +93,11 @@ public final class KeptHosts implements ConnectionPool {
   /** Closes the connections that no run has used for some time. */
   void closeIdle(Duration limit) {
     Instant oldest = clock.instant().minus(limit);
-    idle.forEach(
-        (target, login) -> {
-          if (login.lastUse().isBefore(oldest) && idle.remove(target, login)) {
-            login.host().close();
-          }
-        });
+    idle.forEach((target, login) -> {
+      if (login.lastUse().isBefore(oldest) && idle.remove(target, login)) {
+        login.host().close();
+      }
+    });
   }
 
   /** Closes the connections that no run has used since the last call. */
@@ -133,9 +132,8 @@ public final class KeptHosts implements ConnectionPool {
   private static List<String> keyVersions(Target target) {
     List<String> found = new ArrayList<>();
     Stream.concat(target.login().keys().stream(), target.login().knownHosts().stream())
-        .map(
-            name ->
-                name.startsWith("~/") ? System.getProperty("user.home") + name.substring(1) : name)
+        .map(name ->
+            name.startsWith("~/") ? System.getProperty("user.home") + name.substring(1) : name)
         .forEach(name -> addVersions(new File(name), 0, found));
     return found;
   }

@@ -35,10 +35,9 @@ public record WarmUse(
     WarmAddress address = WarmAddress.of(environment);
     return address
             .server()
-            .map(
-                server ->
-                    "The warm process of this directory is %d. %s\n"
-                        .formatted(server.processId(), server.setting().description()))
+            .map(server ->
+                "The warm process of this directory is %d. %s\n"
+                    .formatted(server.processId(), server.setting().description()))
             .orElse(
                 "This directory has no warm process. With \"warm: auto\" in plumb.yml, a command at a terminal leaves one.\n")
         + address.lastCommand().map(line -> "Last command: " + line + "\n").orElse("");

@@ -144,12 +144,11 @@ final class ActionPluginModule extends PluginModule
           Value.object(
               "__plumb_pairs__",
               entries.map().entrySet().stream()
-                  .map(
-                      each ->
-                          Value.list(
-                              List.of(
-                                  PyValues.toValue(PyValues.key(entries, each.getKey())),
-                                  withTypedKeys(each.getValue()))))
+                  .map(each ->
+                      Value.list(
+                          List.of(
+                              PyValues.toValue(PyValues.key(entries, each.getKey())),
+                              withTypedKeys(each.getValue()))))
                   .toList());
       default -> value;
     };

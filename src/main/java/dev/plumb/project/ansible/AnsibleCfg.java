@@ -62,13 +62,12 @@ final class AnsibleCfg {
     }
     // Each section of the file inherits the entries of this one.
     Map.copyOf(values)
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith("DEFAULT.")) {
-                sections.forEach(
-                    other -> values.putIfAbsent(other + name.substring(name.indexOf('.')), value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith("DEFAULT.")) {
+            sections.forEach(
+                other -> values.putIfAbsent(other + name.substring(name.indexOf('.')), value));
+          }
+        });
     return values;
   }
 

@@ -85,11 +85,10 @@ public final class AnsibleConfig {
               .formatted(FILE, unsafe.get(), own));
     }
     Optional<Path> file =
-        named.or(
-            () ->
-                Stream.of(own, home(environment).resolve("." + FILE), Path.of("/etc/ansible", FILE))
-                    .filter(Files::isRegularFile)
-                    .findFirst());
+        named.or(() ->
+            Stream.of(own, home(environment).resolve("." + FILE), Path.of("/etc/ansible", FILE))
+                .filter(Files::isRegularFile)
+                .findFirst());
     return new AnsibleConfig(directory, environment, file, true);
   }
 
@@ -158,12 +157,11 @@ public final class AnsibleConfig {
     String text =
         VARIABLE
             .matcher(path)
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        environment.getOrDefault(
-                            Objects.requireNonNullElse(found.group(1), found.group(2)),
-                            found.group())));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(
+                    environment.getOrDefault(
+                        Objects.requireNonNullElse(found.group(1), found.group(2)),
+                        found.group())));
     return text.matches("~(/.*)?") ? home(environment) + text.substring(1) : text;
   }
 
@@ -198,19 +196,16 @@ public final class AnsibleConfig {
     // As an option, the general setting would override the setting of one become method.
     List<String> general = options.getOrDefault("--become-user", List.of());
     if (engineSettings().entrySet().stream()
-        .anyMatch(
-            each ->
-                each.getKey().endsWith("_user") && !general.contains(each.getValue().toString()))) {
+        .anyMatch(each ->
+            each.getKey().endsWith("_user") && !general.contains(each.getValue().toString()))) {
       options.remove("--become-user");
     }
     // As in Ansible, a project may name an inventory that each user creates.
     List<String> inventories =
         options.getOrDefault("--inventory", List.of("/etc/ansible/hosts")).stream()
-            .filter(
-                name ->
-                    Files.exists(Path.of(name))
-                        || (options.containsKey("--inventory")
-                            && is("any_unparsed_is_failed", "true")))
+            .filter(name ->
+                Files.exists(Path.of(name))
+                    || (options.containsKey("--inventory") && is("any_unparsed_is_failed", "true")))
             .toList();
     options.compute(
         "--inventory",
@@ -272,39 +267,35 @@ public final class AnsibleConfig {
    */
   public List<Diagnostic> warnings(boolean runsPlugins, boolean hasInventory) {
     List<Diagnostic> warnings = new ArrayList<>();
-    values.forEach(
-        (setting, given) -> {
-          String key = setting.name();
-          for (Value.Text value : given) {
-            boolean ignored =
-                setting.use() == ConfigKey.Use.FIXED
-                    ? !value.text().matches(setting.target())
-                    : (key.equals("executable") && value.text().contains(" "))
-                        || (key.equals("vars_plugins") && Files.isDirectory(Path.of(value.text())));
-            boolean needsPlugins =
-                key.equals("vars_plugins")
-                    || (key.equals("vars_plugins_enabled")
-                        && value.text().contains("host_group_vars"));
-            if (ignored
-                && !(needsPlugins && runsPlugins)
-                && !(key.equals("fact_caching") && hasFactCache())) {
-              warnings.add(
-                  Diagnostic.warning(
-                      "Setting of Ansible not supported",
-                      value.place(),
-                      "plumb does not follow this value of \"%s\", so results may differ from Ansible's.%s"
-                          .formatted(key, needsPlugins ? " It needs --ansible-plugins." : "")));
-            } else if (key.equals("inventory")
-                && !hasInventory
-                && !Files.exists(Path.of(value.text()))) {
-              warnings.add(
-                  Diagnostic.warning(
-                      "Inventory not found",
-                      value.place(),
-                      "The file " + value + " does not exist."));
-            }
-          }
-        });
+    values.forEach((setting, given) -> {
+      String key = setting.name();
+      for (Value.Text value : given) {
+        boolean ignored =
+            setting.use() == ConfigKey.Use.FIXED
+                ? !value.text().matches(setting.target())
+                : (key.equals("executable") && value.text().contains(" "))
+                    || (key.equals("vars_plugins") && Files.isDirectory(Path.of(value.text())));
+        boolean needsPlugins =
+            key.equals("vars_plugins")
+                || (key.equals("vars_plugins_enabled") && value.text().contains("host_group_vars"));
+        if (ignored
+            && !(needsPlugins && runsPlugins)
+            && !(key.equals("fact_caching") && hasFactCache())) {
+          warnings.add(
+              Diagnostic.warning(
+                  "Setting of Ansible not supported",
+                  value.place(),
+                  "plumb does not follow this value of \"%s\", so results may differ from Ansible's.%s"
+                      .formatted(key, needsPlugins ? " It needs --ansible-plugins." : "")));
+        } else if (key.equals("inventory")
+            && !hasInventory
+            && !Files.exists(Path.of(value.text()))) {
+          warnings.add(
+              Diagnostic.warning(
+                  "Inventory not found", value.place(), "The file " + value + " does not exist."));
+        }
+      }
+    });
     Stream.concat(
             IgnoredPlugins.directories(directory),
             all("plugins/callback").stream().map(path -> Path.of(path.text())))
@@ -348,19 +339,17 @@ public final class AnsibleConfig {
   }
 
   private void each(ConfigKey.Use use, BiConsumer<ConfigKey, List<Value.Text>> action) {
-    values.forEach(
-        (setting, given) -> {
-          if (setting.use() == use) {
-            action.accept(setting, given);
-          }
-        });
+    values.forEach((setting, given) -> {
+      if (setting.use() == use) {
+        action.accept(setting, given);
+      }
+    });
   }
 
   private List<Value.Text> all(String name) {
     return values.entrySet().stream()
-        .filter(
-            entry ->
-                entry.getKey().use() == ConfigKey.Use.OWN && entry.getKey().target().equals(name))
+        .filter(entry ->
+            entry.getKey().use() == ConfigKey.Use.OWN && entry.getKey().target().equals(name))
         .flatMap(entry -> entry.getValue().stream())
         .toList();
   }

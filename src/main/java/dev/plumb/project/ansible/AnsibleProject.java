@@ -260,9 +260,8 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   public List<Diagnostic> ignoredContent(Path folder, FolderUse origin) {
     Stream<Diagnostic> notRun =
         IgnoredPlugins.directories(folder)
-            .filter(
-                directory ->
-                    language(directory) == Language.JINJA2 && !config.isWorkingDirectory(folder))
+            .filter(directory ->
+                language(directory) == Language.JINJA2 && !config.isWorkingDirectory(folder))
             .flatMap(directory -> IgnoredPlugins.warning(directory).stream());
     return Stream.concat(ignoredVariables(folder, origin).stream(), notRun).toList();
   }
@@ -278,18 +277,17 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
         .map(folder::resolve)
         .filter(Files::isDirectory)
         .filter(directory -> language(directory) == Language.JINJA2)
-        .map(
-            directory ->
-                Diagnostic.warning(
-                    ProblemKind.IGNORED_VARIABLES.summary(),
-                    Place.NONE,
-                    "plumb takes no variables from %s for %s, so results may differ from Ansible's. %s"
-                        .formatted(
-                            directory,
-                            origin == FolderUse.ROLE ? "its role" : "the plays next to it",
-                            origin == FolderUse.PLAYBOOK
-                                ? "It needs --ansible and --ansible-plugins."
-                                : "Move it next to the playbook that the command names.")))
+        .map(directory ->
+            Diagnostic.warning(
+                ProblemKind.IGNORED_VARIABLES.summary(),
+                Place.NONE,
+                "plumb takes no variables from %s for %s, so results may differ from Ansible's. %s"
+                    .formatted(
+                        directory,
+                        origin == FolderUse.ROLE ? "its role" : "the plays next to it",
+                        origin == FolderUse.PLAYBOOK
+                            ? "It needs --ansible and --ansible-plugins."
+                            : "Move it next to the playbook that the command names.")))
         .toList();
   }
 

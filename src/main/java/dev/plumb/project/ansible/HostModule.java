@@ -27,11 +27,10 @@ final class HostModule extends PluginModule {
   @Override
   public Probe<Answer> probePromisedReadOnly(Spec spec) {
     return Probe.of(command(spec, false).unshared(), this::read)
-        .map(
-            answer ->
-                answer.verdict() == Verdict.FAILED
-                    ? answer
-                    : new Answer(Verdict.UNCHANGED, answer.result()));
+        .map(answer ->
+            answer.verdict() == Verdict.FAILED
+                ? answer
+                : new Answer(Verdict.UNCHANGED, answer.result()));
   }
 
   @Override

@@ -43,17 +43,15 @@ record JsonFactCache(Path directory, String prefix, Instant oldest) implements F
     }
     Value.Entries stored =
         JsonReader.readObject(SourceFiles.text(file.get()))
-            .flatMap(
-                outer ->
-                    outer
-                        .get(PAYLOAD)
-                        .map(inner -> JsonReader.readObject(inner.toString()))
-                        .orElse(Optional.of(outer)))
-            .orElseThrow(
-                () ->
-                    new BadInputException(
-                        "Invalid fact cache",
-                        file.get() + " has no facts in JSON. Remove it, or use --flush-cache."));
+            .flatMap(outer ->
+                outer
+                    .get(PAYLOAD)
+                    .map(inner -> JsonReader.readObject(inner.toString()))
+                    .orElse(Optional.of(outer)))
+            .orElseThrow(() ->
+                new BadInputException(
+                    "Invalid fact cache",
+                    file.get() + " has no facts in JSON. Remove it, or use --flush-cache."));
     Map<String, Value> facts = PluginModule.safeFacts(stored);
     facts.keySet().removeIf(name -> name.startsWith("_ansible"));
     facts.replaceAll((_, value) -> withoutTags(value));

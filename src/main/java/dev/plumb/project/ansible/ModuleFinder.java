@@ -66,25 +66,21 @@ final class ModuleFinder {
     if (!name.contains(".")) {
       return own("action", name)
           .<Lookup>map(Lookup.ActionPlugin::new)
-          .or(
-              () ->
-                  own("modules", name)
-                      .map(file -> new Lookup.Program(file, "ansible.modules." + name)))
+          .or(() ->
+              own("modules", name).map(file -> new Lookup.Program(file, "ansible.modules." + name)))
           .filter(_ -> !written.startsWith("ansible.builtin."))
-          .or(
-              () ->
-                  locations
-                      .installation()
-                      .map(InstalledAnsible::core)
-                      .map(
-                          core ->
-                              inPackage(
-                                  core,
-                                  "modules",
-                                  "ansible.modules.",
-                                  "config/ansible_builtin_runtime.yml",
-                                  name,
-                                  redirects)))
+          .or(() ->
+              locations
+                  .installation()
+                  .map(InstalledAnsible::core)
+                  .map(core ->
+                      inPackage(
+                          core,
+                          "modules",
+                          "ansible.modules.",
+                          "config/ansible_builtin_runtime.yml",
+                          name,
+                          redirects)))
           .orElseGet(Lookup.NotFound::new);
     }
     String[] parts = name.split("\\.", 3);
@@ -92,10 +88,8 @@ final class ModuleFinder {
     String python = "ansible_collections." + collection + ".plugins.modules.";
     return locations
         .collection(collection)
-        .map(
-            folder ->
-                inPackage(
-                    folder, "plugins/modules", python, "meta/runtime.yml", parts[2], redirects))
+        .map(folder ->
+            inPackage(folder, "plugins/modules", python, "meta/runtime.yml", parts[2], redirects))
         .orElseGet(() -> new Lookup.NoCollection(collection));
   }
 
@@ -126,11 +120,10 @@ final class ModuleFinder {
     return route
         .apply("modules %s redirect")
         .map(target -> find(target.toString(), redirects - 1))
-        .orElseGet(
-            () ->
-                Files.exists(module) && !isForWindows(module)
-                    ? new Lookup.Program(module, python + name)
-                    : new Lookup.NotFound());
+        .orElseGet(() ->
+            Files.exists(module) && !isForWindows(module)
+                ? new Lookup.Program(module, python + name)
+                : new Lookup.NotFound());
   }
 
   /** The file of Python then has only the documentation. */
@@ -153,9 +146,8 @@ final class ModuleFinder {
                         .orElse(Value.nothing())));
     for (String key : keys.split(" ", -1)) {
       found =
-          found.flatMap(
-              value ->
-                  value instanceof Value.Entries entries ? entries.get(key) : Optional.empty());
+          found.flatMap(value ->
+              value instanceof Value.Entries entries ? entries.get(key) : Optional.empty());
     }
     return found;
   }
@@ -197,10 +189,8 @@ final class ModuleFinder {
         || !seen.add(group)
         || !(locations
                 .collection(collection)
-                .flatMap(
-                    folder ->
-                        route(
-                            folder.resolve("meta/runtime.yml"), "action_groups " + lastWord(group)))
+                .flatMap(folder ->
+                    route(folder.resolve("meta/runtime.yml"), "action_groups " + lastWord(group)))
                 .orElse(null)
             instanceof Value.Items entries)) {
       return Optional.empty();
@@ -209,10 +199,9 @@ final class ModuleFinder {
     for (Value entry : entries.list()) {
       if (entry instanceof Value.Entries more) {
         // Its only key is "metadata", whose only key is "extend_group".
-        more.forEachScalar(
-            other ->
-                actionGroup((other.toString().contains(".") ? "" : collection + ".") + other, seen)
-                    .ifPresent(members::addAll));
+        more.forEachScalar(other ->
+            actionGroup((other.toString().contains(".") ? "" : collection + ".") + other, seen)
+                .ifPresent(members::addAll));
       } else {
         members.add(lastWord(entry.toString()));
       }

@@ -136,14 +136,13 @@ final class ModuleProgram {
   /** Returns the arguments as a shell can read them. */
   private static String pairs(Map<String, Value> all) {
     StringBuilder line = new StringBuilder();
-    all.forEach(
-        (key, value) -> {
-          String text =
-              value instanceof Value.Bool bool
-                  ? (bool.truth() ? "True" : "False")
-                  : value.isScalar() ? value.toString() : JsonWriter.write(value);
-          line.append(key).append('=').append(Shlex.quote(text)).append(' ');
-        });
+    all.forEach((key, value) -> {
+      String text =
+          value instanceof Value.Bool bool
+              ? (bool.truth() ? "True" : "False")
+              : value.isScalar() ? value.toString() : JsonWriter.write(value);
+      line.append(key).append('=').append(Shlex.quote(text)).append(' ');
+    });
     return line.toString();
   }
 }

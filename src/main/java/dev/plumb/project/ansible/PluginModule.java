@@ -105,14 +105,13 @@ abstract class PluginModule implements OpaqueModule<PluginModule.Spec, PluginMod
         object.find() ? JsonReader.readObject(object.group()) : Optional.empty();
     return result
         .map(found -> Reading.of(new Answer(verdict(found), found)))
-        .orElseGet(
-            () ->
-                Reading.unreadable(
-                    "%s ended with status %d and printed no result:\n%s"
-                        .formatted(
-                            mark(),
-                            exited.status(),
-                            (exited.out() + exited.err()).strip().indent(4).stripTrailing())));
+        .orElseGet(() ->
+            Reading.unreadable(
+                "%s ended with status %d and printed no result:\n%s"
+                    .formatted(
+                        mark(),
+                        exited.status(),
+                        (exited.out() + exited.err()).strip().indent(4).stripTrailing())));
   }
 
   static Verdict verdict(Value.Entries result) {
@@ -164,11 +163,10 @@ abstract class PluginModule implements OpaqueModule<PluginModule.Spec, PluginMod
     Value first =
         result
             .get("diff")
-            .map(
-                diff ->
-                    diff instanceof Value.Items all
-                        ? all.list().stream().findFirst().orElse(diff)
-                        : diff)
+            .map(diff ->
+                diff instanceof Value.Items all
+                    ? all.list().stream().findFirst().orElse(diff)
+                    : diff)
             .orElse(Value.nothing());
     if (!(first instanceof Value.Entries diff)
         || diff.get("before").isEmpty()
@@ -217,10 +215,9 @@ abstract class PluginModule implements OpaqueModule<PluginModule.Spec, PluginMod
     Map<String, Value> safe = new LinkedHashMap<>(facts.map());
     // A host must not decide how plumb connects, or what it runs.
     safe.keySet()
-        .removeIf(
-            fact ->
-                fact.matches(
-                    "ansible_(?!ssh_host_key_[a-z0-9]+_public)(host|port|user|connection|timeout|password|(ssh|become|sudo|su|doas|run0|paramiko|podman|private|host)_.*|docker_(host|user)|shell_.*|become|.*_interpreter)"));
+        .removeIf(fact ->
+            fact.matches(
+                "ansible_(?!ssh_host_key_[a-z0-9]+_public)(host|port|user|connection|timeout|password|(ssh|become|sudo|su|doas|run0|paramiko|podman|private|host)_.*|docker_(host|user)|shell_.*|become|.*_interpreter)"));
     return safe;
   }
 }

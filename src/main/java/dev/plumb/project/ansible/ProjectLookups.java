@@ -100,17 +100,16 @@ final class ProjectLookups {
         .filter(row -> row.getFirst().equals(name))
         .findFirst()
         .map(row -> setting(ConfigKey.of("ANSIBLE_" + row.get(1)), row.subList(2, row.size())))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "plumb does not know the setting \"%s\". It knows: CONFIG_FILE, %s."
-                        .formatted(
-                            name,
-                            Stream.concat(
-                                    SEARCH_PATHS.keySet().stream(),
-                                    SETTINGS.lines().map(line -> line.split(" ", 2)[0]))
-                                .sorted()
-                                .collect(Collectors.joining(", ")))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "plumb does not know the setting \"%s\". It knows: CONFIG_FILE, %s."
+                    .formatted(
+                        name,
+                        Stream.concat(
+                                SEARCH_PATHS.keySet().stream(),
+                                SETTINGS.lines().map(line -> line.split(" ", 2)[0]))
+                            .sorted()
+                            .collect(Collectors.joining(", ")))));
   }
 
   private Value setting(ConfigKey key, List<String> usual) {
@@ -125,10 +124,9 @@ final class ProjectLookups {
       case BOOLEAN -> Value.bool(texts.contains("true"));
       case STRING ->
           first
-              .filter(
-                  text ->
-                      text.matches("[0-9]{1,9}")
-                          && key.variables().getFirst().matches(".*(FORKS|PORT|TIMEOUT)"))
+              .filter(text ->
+                  text.matches("[0-9]{1,9}")
+                      && key.variables().getFirst().matches(".*(FORKS|PORT|TIMEOUT)"))
               .<Value>map(text -> Value.number(Integer.parseInt(text)))
               .orElse(Value.of(first));
     };
@@ -142,16 +140,14 @@ final class ProjectLookups {
     Pattern version = Pattern.compile("(?m)(?:^version|\"version\"): *[\"']?([^\"',\\s]+)");
     return locations
         .collection(collection)
-        .map(
-            root ->
-                version.matcher(
-                    SourceFiles.text(root.resolve("MANIFEST.json"))
-                        + SourceFiles.text(root.resolve("galaxy.yml"))))
-        .map(
-            found ->
-                found.find()
-                    ? Value.text(found.group(1))
-                    : options.getOrDefault("result_no_version", Value.text("*")))
+        .map(root ->
+            version.matcher(
+                SourceFiles.text(root.resolve("MANIFEST.json"))
+                    + SourceFiles.text(root.resolve("galaxy.yml"))))
+        .map(found ->
+            found.find()
+                ? Value.text(found.group(1))
+                : options.getOrDefault("result_no_version", Value.text("*")))
         .orElse(options.getOrDefault("result_not_found", Value.nothing()));
   }
 }

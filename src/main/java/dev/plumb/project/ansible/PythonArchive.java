@@ -130,14 +130,13 @@ final class PythonArchive {
     IMPORT.matcher(text).results().forEach(found -> requireWithParents(found.group(1)));
     FROM.matcher(text)
         .results()
-        .forEach(
-            found -> {
-              String from = absolute(found.group(1), isPackage ? name : parent(name));
-              requireWithParents(from);
-              WORD.matcher(found.group(2))
-                  .results()
-                  .forEach(word -> require(from + "." + word.group()));
-            });
+        .forEach(found -> {
+          String from = absolute(found.group(1), isPackage ? name : parent(name));
+          requireWithParents(from);
+          WORD.matcher(found.group(2))
+              .results()
+              .forEach(word -> require(from + "." + word.group()));
+        });
   }
 
   /** A parent may provide the name without a file, as {@code six} does. */

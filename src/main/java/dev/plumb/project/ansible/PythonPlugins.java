@@ -60,10 +60,9 @@ final class PythonPlugins implements JinjaPlugins {
       String name, List<Value> terms, Map<String, Value> options, Surroundings around) {
     return lookups
         .call(name, terms, options)
-        .or(
-            () ->
-                request(Kind.LOOKUP, name, terms, options)
-                    .flatMap(request -> withVariables(request, around)));
+        .or(() ->
+            request(Kind.LOOKUP, name, terms, options)
+                .flatMap(request -> withVariables(request, around)));
   }
 
   /**
@@ -171,10 +170,9 @@ final class PythonPlugins implements JinjaPlugins {
     return files(kind, name).stream()
         .findFirst()
         .filter(_ -> !enabled)
-        .map(
-            file ->
-                "The plugin %s may define it. To run plugins, add the option:\n    --ansible-plugins"
-                    .formatted(file))
+        .map(file ->
+            "The plugin %s may define it. To run plugins, add the option:\n    --ansible-plugins"
+                .formatted(file))
         .orElse("");
   }
 
@@ -185,23 +183,21 @@ final class PythonPlugins implements JinjaPlugins {
   private List<Path> files(Kind kind, String name) {
     List<Path> folders =
         collection(name)
-            .map(
-                each ->
-                    locations
-                        .collection(each)
-                        .map(root -> root.resolve("plugins").resolve(kind.word()))
-                        .filter(Files::isDirectory)
-                        .stream()
-                        .toList())
+            .map(each ->
+                locations
+                    .collection(each)
+                    .map(root -> root.resolve("plugins").resolve(kind.word()))
+                    .filter(Files::isDirectory)
+                    .stream()
+                    .toList())
             .orElseGet(() -> locations.plugins(kind.word()));
     return folders.stream()
         .flatMap(folder -> SourceFiles.below(folder).stream())
-        .filter(
-            file ->
-                kind == Kind.LOOKUP
-                    ? file.endsWith(shortName(name) + ".py")
-                    : file.toString().endsWith(".py")
-                        && mayDefine(SourceFiles.text(file), shortName(name)))
+        .filter(file ->
+            kind == Kind.LOOKUP
+                ? file.endsWith(shortName(name) + ".py")
+                : file.toString().endsWith(".py")
+                    && mayDefine(SourceFiles.text(file), shortName(name)))
         .toList();
   }
 
@@ -228,11 +224,10 @@ final class PythonPlugins implements JinjaPlugins {
         process = null;
       }
       return line.flatMap(JsonReader::readObject)
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "Its Python process ended, or did not answer within %d s."
-                          .formatted(LIMIT.toSeconds())));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "Its Python process ended, or did not answer within %d s."
+                      .formatted(LIMIT.toSeconds())));
     } catch (IOException e) {
       throw new IllegalArgumentException("Python cannot be started: " + e.getMessage() + ".", e);
     } catch (InterruptedException e) {
@@ -261,12 +256,11 @@ final class PythonPlugins implements JinjaPlugins {
         new CompletableFuture<Boolean>()
             .completeOnTimeout(false, limit.toSeconds(), TimeUnit.SECONDS);
     var _ =
-        answered.thenAccept(
-            inTime -> {
-              if (!inTime) {
-                python.destroyForcibly();
-              }
-            });
+        answered.thenAccept(inTime -> {
+          if (!inTime) {
+            python.destroyForcibly();
+          }
+        });
     try {
 
       requests.write(request + "\n");

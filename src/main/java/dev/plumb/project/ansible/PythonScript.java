@@ -13,10 +13,10 @@ final class PythonScript {
    */
   private static final String PREAMBLE =
       """
-    import sys; del sys.path[0]
-    sys.modules["plugin_variables"] = type(sys)("plugin_variables")
-    exec(sys.argv.pop(), vars(sys.modules["plugin_variables"]))
-    """;
+      import sys; del sys.path[0]
+      sys.modules["plugin_variables"] = type(sys)("plugin_variables")
+      exec(sys.argv.pop(), vars(sys.modules["plugin_variables"]))
+      """;
 
   private PythonScript() {}
 

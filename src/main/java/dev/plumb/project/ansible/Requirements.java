@@ -22,10 +22,9 @@ record Requirements(Collection<Path> folders) {
       return Optional.of(forCollection(name.substring(0, name.lastIndexOf('.'))));
     }
     return command(name)
-        .or(
-            () ->
-                Optional.of("ansible-galaxy role install " + name)
-                    .filter(_ -> name.matches("[\\w-]+\\.[\\w-]+")))
+        .or(() ->
+            Optional.of("ansible-galaxy role install " + name)
+                .filter(_ -> name.matches("[\\w-]+\\.[\\w-]+")))
         .map(command -> "To install it, run:\n    " + command);
   }
 
@@ -38,9 +37,8 @@ record Requirements(Collection<Path> folders) {
     Pattern word = Pattern.compile("(?m)^[^#\n]*(?<![\\w.-])" + Pattern.quote(name) + "(?![\\w-])");
     return folders.stream()
         .flatMap(folder -> PLACES.stream().map(folder::resolve))
-        .flatMap(
-            folder ->
-                Stream.of(folder.resolve("requirements.yml"), folder.resolve("requirements.yaml")))
+        .flatMap(folder ->
+            Stream.of(folder.resolve("requirements.yml"), folder.resolve("requirements.yaml")))
         .filter(file -> word.matcher(SourceFiles.text(file)).find())
         .findFirst()
         .map(file -> "ansible-galaxy install -r " + file.normalize());

@@ -139,13 +139,12 @@ final class VarsPlugins {
     return ((Value.Items) read.orElseThrow())
         .list().stream()
             .map(layer -> ((Value.Items) layer).list())
-            .map(
-                parts ->
-                    new PluginLayer(
-                        folders.get(Integer.parseInt(parts.get(0).toString())),
-                        ((Value.Bool) parts.get(1)).truth(),
-                        (Value.Entries) parts.get(2),
-                        (Value.Entries) parts.get(3)))
+            .map(parts ->
+                new PluginLayer(
+                    folders.get(Integer.parseInt(parts.get(0).toString())),
+                    ((Value.Bool) parts.get(1)).truth(),
+                    (Value.Entries) parts.get(2),
+                    (Value.Entries) parts.get(3)))
             .toList();
   }
 

@@ -79,10 +79,9 @@ public final class ModuleJars {
   /** A module runs with the rights of the user: nobody else may be able to put one there. */
   private boolean isSafe(Path jar, Place place) throws IOException {
     Optional<String> doubt = FileTrust.doubt(jar, List.of(user));
-    doubt.ifPresent(
-        why ->
-            problems.addError(
-                "Unsafe module jar", place, "plumb runs the code of module jars. " + why));
+    doubt.ifPresent(why ->
+        problems.addError(
+            "Unsafe module jar", place, "plumb runs the code of module jars. " + why));
     return doubt.isEmpty();
   }
 

@@ -134,11 +134,10 @@ final class GroupTree {
     }
     boolean grouped =
         groups.values().stream()
-            .anyMatch(
-                group ->
-                    !group.name.equals(ALL)
-                        && !group.name.equals(UNGROUPED)
-                        && group.hosts.contains(host));
+            .anyMatch(group ->
+                !group.name.equals(ALL)
+                    && !group.name.equals(UNGROUPED)
+                    && group.hosts.contains(host));
     if (grouped) {
       group(UNGROUPED).hosts.remove(host);
     } else {
@@ -167,13 +166,11 @@ final class GroupTree {
     Map<String, Integer> depths = new HashMap<>();
     computeDepths(ALL, 0, depths);
     List<Group> sorted = new ArrayList<>(groups.values());
-    sorted.sort(
-        (a, b) -> {
-          int depth =
-              Integer.compare(depths.getOrDefault(a.name, 1), depths.getOrDefault(b.name, 1));
-          int priority = Long.compare(a.priority, b.priority);
-          return depth != 0 ? depth : priority != 0 ? priority : a.name.compareTo(b.name);
-        });
+    sorted.sort((a, b) -> {
+      int depth = Integer.compare(depths.getOrDefault(a.name, 1), depths.getOrDefault(b.name, 1));
+      int priority = Long.compare(a.priority, b.priority);
+      return depth != 0 ? depth : priority != 0 ? priority : a.name.compareTo(b.name);
+    });
     return sorted;
   }
 
@@ -197,17 +194,16 @@ final class GroupTree {
    */
   Value asValue() {
     Map<String, Value> all = new LinkedHashMap<>();
-    groups.forEach(
-        (name, group) ->
-            all.put(
-                name,
-                Value.object(
-                    "children",
-                    List.copyOf(group.children),
-                    "hosts",
-                    List.copyOf(group.hosts),
-                    "vars",
-                    group.vars)));
+    groups.forEach((name, group) ->
+        all.put(
+            name,
+            Value.object(
+                "children",
+                List.copyOf(group.children),
+                "hosts",
+                List.copyOf(group.hosts),
+                "vars",
+                group.vars)));
     return Value.object("groups", all, "hosts", hosts);
   }
 }

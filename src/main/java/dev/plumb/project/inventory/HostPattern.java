@@ -177,12 +177,11 @@ final class HostPattern {
     Set<HostName> found = new LinkedHashSet<>();
     inventory
         .groups()
-        .forEach(
-            (group, hosts) -> {
-              if (name.test(group)) {
-                found.addAll(hosts);
-              }
-            });
+        .forEach((group, hosts) -> {
+          if (name.test(group)) {
+            found.addAll(hosts);
+          }
+        });
     inventory.hosts().stream().filter(host -> name.test(host.value())).forEach(found::add);
     return found;
   }

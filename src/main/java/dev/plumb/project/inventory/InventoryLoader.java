@@ -160,15 +160,14 @@ public final class InventoryLoader {
         setVars(vars, groups, some, (group, files) -> source.vars(group.name, files), layers);
       }
     }
-    vars.forEach(
-        (host, set) -> {
-          rules.override(set, tree.host(host));
-          List<Map<String, Value>> files = new ArrayList<>(List.of(tree.host(host)));
-          for (VarsSource source : ofHosts) {
-            rules.override(set, source.vars(host.value(), files));
-          }
-          layers.accept(host, files);
-        });
+    vars.forEach((host, set) -> {
+      rules.override(set, tree.host(host));
+      List<Map<String, Value>> files = new ArrayList<>(List.of(tree.host(host)));
+      for (VarsSource source : ofHosts) {
+        rules.override(set, source.vars(host.value(), files));
+      }
+      layers.accept(host, files);
+    });
     if (!tree.hasHost(HostPattern.LOCALHOST)) {
       Map<String, Value> local = new LinkedHashMap<>();
       if (rules.localhostHasVariablesOfAll()) {
@@ -179,10 +178,8 @@ public final class InventoryLoader {
         // Ansible sets the interpreter itself, and renders no login for a local connection.
         local
             .keySet()
-            .removeIf(
-                name ->
-                    name.matches(
-                        "ansible_(python_interpreter|ssh_.*|port|password|private_key_file)"));
+            .removeIf(name ->
+                name.matches("ansible_(python_interpreter|ssh_.*|port|password|private_key_file)"));
         local.putAll(implicitLocalhost(HostPattern.LOCALHOST));
         for (VarsSource source : ofHosts) {
           rules.override(local, source.vars(HostPattern.LOCALHOST.value(), new ArrayList<>()));

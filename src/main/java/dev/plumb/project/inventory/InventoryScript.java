@@ -77,12 +77,11 @@ public final class InventoryScript {
     Map<String, Value> met = new LinkedHashMap<>();
     groups
         .map()
-        .forEach(
-            (name, body) -> {
-              if (!name.equals("_meta")) {
-                group(name, body, met);
-              }
-            });
+        .forEach((name, body) -> {
+          if (!name.equals("_meta")) {
+            group(name, body, met);
+          }
+        });
     Optional<Value.Entries> meta =
         entries(groups.get("_meta")).flatMap(m -> entries(m.get("hostvars")));
     for (String host : met.keySet()) {

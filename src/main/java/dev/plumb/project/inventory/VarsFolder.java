@@ -80,16 +80,15 @@ final class VarsFolder {
   private void read(Path path, Consumer<Map<String, Value>> vars) {
     if (Files.isDirectory(path)) {
       list(path)
-          .forEach(
-              (name, inner) -> {
-                boolean isFolder = Files.isDirectory(inner);
-                if (isFolder && (name.contains(".") || name.endsWith("~")) && hasVarsFile(inner)) {
-                  warnIgnoredByAnsible(inner, "the directory's name has a dot or ends with ~");
-                }
-                if (isFolder || isVarsFile(name)) {
-                  read(inner, vars);
-                }
-              });
+          .forEach((name, inner) -> {
+            boolean isFolder = Files.isDirectory(inner);
+            if (isFolder && (name.contains(".") || name.endsWith("~")) && hasVarsFile(inner)) {
+              warnIgnoredByAnsible(inner, "the directory's name has a dot or ends with ~");
+            }
+            if (isFolder || isVarsFile(name)) {
+              read(inner, vars);
+            }
+          });
       return;
     }
     switch (YamlReader.readFile(

@@ -86,16 +86,15 @@ final class YamlInventoryReader {
     }
     entries
         .map()
-        .forEach(
-            (key, value) -> {
-              switch (key) {
-                case "hosts" -> mapping("hosts", value).ifPresent(hosts -> hosts(group, hosts));
-                case "children" ->
-                    mapping("children", value).ifPresent(children -> children(group, children));
-                case "vars" -> mapping("vars", value).ifPresent(v -> group.vars.putAll(v.map()));
-                default -> unknownKey(name, key, entries.keyPlace(key));
-              }
-            });
+        .forEach((key, value) -> {
+          switch (key) {
+            case "hosts" -> mapping("hosts", value).ifPresent(hosts -> hosts(group, hosts));
+            case "children" ->
+                mapping("children", value).ifPresent(children -> children(group, children));
+            case "vars" -> mapping("vars", value).ifPresent(v -> group.vars.putAll(v.map()));
+            default -> unknownKey(name, key, entries.keyPlace(key));
+          }
+        });
   }
 
   private void unknownKey(String group, String key, Place place) {
@@ -115,33 +114,31 @@ final class YamlInventoryReader {
   private void children(GroupTree.Group parent, Value.Entries children) {
     children
         .map()
-        .forEach(
-            (name, body) -> {
-              if (tree.isWithin(parent.name, name)) {
-                problems.addError(
-                    "Group cycle",
-                    children.keyPlace(name),
-                    "The group \"%s\" cannot be a child of \"%s\", because that group is already below \"%s\"."
-                        .formatted(name, parent.name, name));
-                return;
-              }
-              parent.children.add(name);
-              group(name, children.keyPlace(name), body);
-            });
+        .forEach((name, body) -> {
+          if (tree.isWithin(parent.name, name)) {
+            problems.addError(
+                "Group cycle",
+                children.keyPlace(name),
+                "The group \"%s\" cannot be a child of \"%s\", because that group is already below \"%s\"."
+                    .formatted(name, parent.name, name));
+            return;
+          }
+          parent.children.add(name);
+          group(name, children.keyPlace(name), body);
+        });
   }
 
   private void hosts(GroupTree.Group group, Value.Entries hosts) {
     hosts
         .map()
-        .forEach(
-            (pattern, value) -> {
-              Place place = hosts.keyPlace(pattern);
-              Map<String, Value> vars =
-                  mapping("the variables of host " + pattern, value)
-                      .map(Value.Entries::map)
-                      .orElse(Map.of());
-              host(group, pattern, vars, place);
-            });
+        .forEach((pattern, value) -> {
+          Place place = hosts.keyPlace(pattern);
+          Map<String, Value> vars =
+              mapping("the variables of host " + pattern, value)
+                  .map(Value.Entries::map)
+                  .orElse(Map.of());
+          host(group, pattern, vars, place);
+        });
   }
 
   /** Adds a host or a range of hosts; {@code name:22} also sets the port. */

@@ -82,12 +82,10 @@ public record Role(
             "ansible_collection_name",
             collection());
     return parent
-        .map(
-            outer ->
-                own.overriddenBy(
-                    Value.object(
-                        "ansible_parent_role_names",
-                        outer.withParents().map(Role::fullName).toList())))
+        .map(outer ->
+            own.overriddenBy(
+                Value.object(
+                    "ansible_parent_role_names", outer.withParents().map(Role::fullName).toList())))
         .orElse(own);
   }
 }

@@ -41,11 +41,10 @@ public final class SearchPath {
 
   /** Returns the roles in which the files of a role's task are searched. */
   public static List<Role> roles(Optional<Role> role, Language language) {
-    return role.map(
-            own ->
-                AnsibleRule.FILES_OF_PARENT_ROLES.appliesTo(language)
-                    ? own.withParents().toList()
-                    : List.of(own))
+    return role.map(own ->
+            AnsibleRule.FILES_OF_PARENT_ROLES.appliesTo(language)
+                ? own.withParents().toList()
+                : List.of(own))
         .orElse(List.of());
   }
 

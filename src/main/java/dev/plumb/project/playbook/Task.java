@@ -112,13 +112,12 @@ public record Task(
   public boolean isGuarded() {
     return inherited.ignoreErrors().filter(value -> !value.equals(Value.bool(false))).isPresent()
         || location.blocks().stream()
-            .anyMatch(
-                each ->
-                    switch (each.part()) {
-                      case BLOCK -> each.block().hasRescue();
-                      case RESCUE -> true;
-                      case ALWAYS -> false;
-                    });
+            .anyMatch(each ->
+                switch (each.part()) {
+                  case BLOCK -> each.block().hasRescue();
+                  case RESCUE -> true;
+                  case ALWAYS -> false;
+                });
   }
 
   /**

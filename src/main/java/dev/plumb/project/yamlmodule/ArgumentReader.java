@@ -105,14 +105,13 @@ final class ArgumentReader {
   /** What was read for a task, as values for expressions; absent arguments are left out. */
   static Map<String, Value> values(Map<String, Object> read) {
     Map<String, Value> values = new LinkedHashMap<>();
-    read.forEach(
-        (name, object) -> {
-          if (!(object instanceof Optional<?> optional)) {
-            values.put(name, value(object));
-          } else if (optional.isPresent()) {
-            values.put(name, value(optional.get()));
-          }
-        });
+    read.forEach((name, object) -> {
+      if (!(object instanceof Optional<?> optional)) {
+        values.put(name, value(object));
+      } else if (optional.isPresent()) {
+        values.put(name, value(optional.get()));
+      }
+    });
     return values;
   }
 

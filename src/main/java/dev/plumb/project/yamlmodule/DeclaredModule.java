@@ -104,14 +104,13 @@ record DeclaredModule(
     Environment environment = environment(spec);
     List<String> names = List.copyOf(probes.keySet());
     return Probe.all(probes.values().stream().map(probe -> probe.probe(environment)).toList())
-        .map(
-            found -> {
-              Map<String, Answer> answers = new LinkedHashMap<>();
-              for (int i = 0; i < names.size(); i++) {
-                answers.put(names.get(i), found.get(i));
-              }
-              return new DeclaredState(answers, Map.of());
-            });
+        .map(found -> {
+          Map<String, Answer> answers = new LinkedHashMap<>();
+          for (int i = 0; i < names.size(); i++) {
+            answers.put(names.get(i), found.get(i));
+          }
+          return new DeclaredState(answers, Map.of());
+        });
   }
 
   @Override
@@ -179,10 +178,9 @@ record DeclaredModule(
     try {
       return expectations.stream()
           .filter(expected -> !environment.holds(expected.that()))
-          .map(
-              expected ->
-                  Diagnostic.warning(
-                      "Unexpected state", Place.NONE, environment.text(expected.message())))
+          .map(expected ->
+              Diagnostic.warning(
+                  "Unexpected state", Place.NONE, environment.text(expected.message())))
           .toList();
     } catch (BadInputException e) {
       return e.diagnostics();
@@ -203,12 +201,11 @@ record DeclaredModule(
     Map<String, Value> answers = new LinkedHashMap<>();
     state
         .answers()
-        .forEach(
-            (name, answer) -> {
-              if (answer instanceof Answer.Known(Value value)) {
-                answers.put(name, value);
-              }
-            });
+        .forEach((name, answer) -> {
+          if (answer instanceof Answer.Known(Value value)) {
+            answers.put(name, value);
+          }
+        });
     return environment(spec).with(answers);
   }
 

@@ -54,12 +54,11 @@ record Environment(Templates templates, Map<String, Value> values) implements Sc
   /** The words of a command; one that renders to a list stands for its items. */
   List<String> words(List<Value> templatesOfWords) {
     return templatesOfWords.stream()
-        .flatMap(
-            word ->
-                switch (templates.render(word, this)) {
-                  case Value.Items items -> items.list().stream().map(item -> scalar(item, word));
-                  case Value other -> Stream.of(scalar(other, word));
-                })
+        .flatMap(word ->
+            switch (templates.render(word, this)) {
+              case Value.Items items -> items.list().stream().map(item -> scalar(item, word));
+              case Value other -> Stream.of(scalar(other, word));
+            })
         .toList();
   }
 

@@ -66,14 +66,13 @@ record FootprintDeclaration(List<Entry> entries) {
     List<Entry> entries = new ArrayList<>();
     for (Value item : file.list("footprint")) {
       file.inner(item, "An item of \"footprint\"", KEYS)
-          .ifPresent(
-              fields -> {
-                Optional<Value> when = fields.expression("when");
-                Map<String, Value> rest = new LinkedHashMap<>(fields.entries().map());
-                rest.remove("when");
-                fields.checkTemplates(Value.map(rest));
-                use(fields).ifPresent(use -> entries.add(new Entry(when, use)));
-              });
+          .ifPresent(fields -> {
+            Optional<Value> when = fields.expression("when");
+            Map<String, Value> rest = new LinkedHashMap<>(fields.entries().map());
+            rest.remove("when");
+            fields.checkTemplates(Value.map(rest));
+            use(fields).ifPresent(use -> entries.add(new Entry(when, use)));
+          });
     }
     return file.value("footprint").map(_ -> new FootprintDeclaration(entries));
   }
@@ -90,21 +89,19 @@ record FootprintDeclaration(List<Entry> entries) {
           fields
               .onlyWith(kind, "when", "name")
               .scalar(kind)
-              .map(
-                  written ->
-                      new Use.Observed(
-                          written.toString(), fields.value("name").orElse(Value.text(""))));
+              .map(written ->
+                  new Use.Observed(
+                      written.toString(), fields.value("name").orElse(Value.text(""))));
       case RESOURCE ->
           fields
               .onlyWith(kind, "when", "name", "state", "settings")
               .scalar(kind)
-              .map(
-                  written ->
-                      new Use.OfResource(
-                          written.toString(),
-                          fields.scalar("name").orElse(Value.text("")),
-                          fields.scalar("state").orElse(Value.text("present")),
-                          fields.mapping("settings").map()));
+              .map(written ->
+                  new Use.OfResource(
+                      written.toString(),
+                      fields.scalar("name").orElse(Value.text("")),
+                      fields.scalar("state").orElse(Value.text("present")),
+                      fields.mapping("settings").map()));
       default -> {
         PathUse.Access access = PathUse.Access.valueOf(kind.toUpperCase(Locale.ROOT));
         boolean link = access == PathUse.Access.LINK;

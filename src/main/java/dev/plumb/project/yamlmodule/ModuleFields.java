@@ -152,12 +152,11 @@ record ModuleFields(Value.Entries entries, String what, Diagnostics problems, Te
   void each(String key, String kind, List<String> known, BiConsumer<String, ModuleFields> read) {
     Value.Entries all = mapping(key);
     all.map()
-        .forEach(
-            (name, value) -> {
-              checkName(name, kind, all.keyPlace(name));
-              inner(value, "The " + kind + " \"" + name + "\"", known)
-                  .ifPresent(fields -> read.accept(name, fields));
-            });
+        .forEach((name, value) -> {
+          checkName(name, kind, all.keyPlace(name));
+          inner(value, "The " + kind + " \"" + name + "\"", known)
+              .ifPresent(fields -> read.accept(name, fields));
+        });
   }
 
   /** The value as a mapping with its own keys. */

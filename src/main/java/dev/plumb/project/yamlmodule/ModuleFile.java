@@ -74,15 +74,14 @@ final class ModuleFile {
     List<Requirement> requirements = new ArrayList<>();
     for (Value item : file.list(key)) {
       file.inner(item, what, List.of("that", "message"))
-          .ifPresent(
-              fields -> {
-                Optional<Value> that = fields.requiredExpression("that");
-                Optional<Value> message = fields.required("message");
-                message.ifPresent(fields::checkTemplates);
-                if (that.isPresent() && message.isPresent()) {
-                  requirements.add(new Requirement(that.get(), message.get()));
-                }
-              });
+          .ifPresent(fields -> {
+            Optional<Value> that = fields.requiredExpression("that");
+            Optional<Value> message = fields.required("message");
+            message.ifPresent(fields::checkTemplates);
+            if (that.isPresent() && message.isPresent()) {
+              requirements.add(new Requirement(that.get(), message.get()));
+            }
+          });
     }
     return requirements;
   }

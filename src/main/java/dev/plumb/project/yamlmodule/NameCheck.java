@@ -156,13 +156,12 @@ final class NameCheck {
     }
     used.stream()
         .filter(name -> needsProbe(name, new HashSet<>()))
-        .forEach(
-            name ->
-                problems.addError(
-                    "Footprint needs an answer",
-                    item.place(),
-                    "\"%s\" is the answer of a probe, or needs one. A footprint can use arguments, and variables over arguments."
-                        .formatted(name)));
+        .forEach(name ->
+            problems.addError(
+                "Footprint needs an answer",
+                item.place(),
+                "\"%s\" is the answer of a probe, or needs one. A footprint can use arguments, and variables over arguments."
+                    .formatted(name)));
   }
 
   private boolean needsProbe(String name, Set<String> seen) {

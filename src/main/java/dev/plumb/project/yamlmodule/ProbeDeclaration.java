@@ -79,15 +79,14 @@ sealed interface ProbeDeclaration {
     public Probe<Answer> probe(Environment environment) {
       RemotePath file = environment.typed(path, RemotePath::of);
       return TextFile.probe(file)
-          .flatMap(
-              found ->
-                  switch (found) {
-                    case TextFile.Missing _ -> Reading.of(new Answer.Known(missing));
-                    case TextFile.Present present ->
-                        format
-                            .read("The file " + file, 0, present.text(), missing)
-                            .map(Answer.Known::new);
-                  });
+          .flatMap(found ->
+              switch (found) {
+                case TextFile.Missing _ -> Reading.of(new Answer.Known(missing));
+                case TextFile.Present present ->
+                    format
+                        .read("The file " + file, 0, present.text(), missing)
+                        .map(Answer.Known::new);
+              });
     }
   }
 

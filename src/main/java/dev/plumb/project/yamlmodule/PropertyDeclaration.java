@@ -58,9 +58,8 @@ record PropertyDeclaration(
             Stream.of(change.withFileText(files.getFirst())),
             files.stream()
                 .skip(1)
-                .map(
-                    file ->
-                        Change.of(file.path().value(), "as it is", "written").withFileText(file)))
+                .map(file ->
+                    Change.of(file.path().value(), "as it is", "written").withFileText(file)))
         .toList();
   }
 

@@ -116,15 +116,14 @@ final class PropertyReader {
           fields
               .onlyWith("directory", "when", "mode", "owner", "group")
               .scalar("directory")
-              .map(
-                  path ->
-                      new StepDeclaration(
-                          when,
-                          new Action.Directory(
-                              path,
-                              fields.scalar("mode"),
-                              fields.scalar("owner"),
-                              fields.scalar("group"))));
+              .map(path ->
+                  new StepDeclaration(
+                      when,
+                      new Action.Directory(
+                          path,
+                          fields.scalar("mode"),
+                          fields.scalar("owner"),
+                          fields.scalar("group"))));
       case "remove" ->
           fields
               .onlyWith("remove", "when")

@@ -82,10 +82,9 @@ public final class SshArguments {
     for (SshDirective option : options) {
       SshKeywords.problem(option)
           .filter(Diagnostic::isError)
-          .ifPresent(
-              problem -> {
-                throw new BadInputException(problem);
-              });
+          .ifPresent(problem -> {
+            throw new BadInputException(problem);
+          });
     }
     return options;
   }

@@ -145,12 +145,11 @@ public final class SshConfig {
     if (word.contains("%l") || word.contains("%L") || word.contains("%C")) {
       machine
           .name()
-          .ifPresent(
-              name -> {
-                tokens.put("l", name);
-                tokens.put("L", name.replaceFirst("\\..*", ""));
-                tokens.put("C", sha1(name + address + port + user + jump));
-              });
+          .ifPresent(name -> {
+            tokens.put("l", name);
+            tokens.put("L", name.replaceFirst("\\..*", ""));
+            tokens.put("C", sha1(name + address + port + user + jump));
+          });
     }
     return tokens;
   }

@@ -54,11 +54,10 @@ record SshConfigFile(List<SshDirective> lines, Path folder, List<String> owners)
 
   private static void requireTrust(Path file, List<String> owners) throws IOException {
     FileTrust.doubt(file, owners)
-        .ifPresent(
-            why -> {
-              throw new BadInputException(
-                  "Unsafe ssh configuration",
-                  "It could make plumb run programs of other users. " + why);
-            });
+        .ifPresent(why -> {
+          throw new BadInputException(
+              "Unsafe ssh configuration",
+              "It could make plumb run programs of other users. " + why);
+        });
   }
 }

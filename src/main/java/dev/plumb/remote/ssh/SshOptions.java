@@ -98,13 +98,12 @@ public final class SshOptions {
    */
   public boolean flag(String keyword, boolean byDefault) {
     return first(keyword)
-        .map(
-            directive ->
-                switch (directive.value().toLowerCase(Locale.ROOT)) {
-                  case "yes", "true" -> true;
-                  case "no", "false" -> false;
-                  default -> throw invalid(directive, "yes or no");
-                })
+        .map(directive ->
+            switch (directive.value().toLowerCase(Locale.ROOT)) {
+              case "yes", "true" -> true;
+              case "no", "false" -> false;
+              default -> throw invalid(directive, "yes or no");
+            })
         .orElse(byDefault);
   }
 
@@ -116,14 +115,13 @@ public final class SshOptions {
   public Optional<Integer> number(String keyword, int most) {
     return first(keyword)
         .filter(directive -> !directive.value().equals("none"))
-        .map(
-            directive -> {
-              String text = directive.value();
-              if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > most) {
-                throw invalid(directive, "a number from 0 to " + most);
-              }
-              return Integer.parseInt(text);
-            });
+        .map(directive -> {
+          String text = directive.value();
+          if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > most) {
+            throw invalid(directive, "a number from 0 to " + most);
+          }
+          return Integer.parseInt(text);
+        });
   }
 
   /**
@@ -134,21 +132,20 @@ public final class SshOptions {
   public Optional<Integer> seconds(String keyword) {
     return first(keyword)
         .filter(directive -> !directive.value().equals("none"))
-        .map(
-            directive -> {
-              String text = directive.value().toLowerCase(Locale.ROOT);
-              Matcher part = TIME.matcher(text);
-              double sum = 0;
-              int end = 0;
-              while (end < text.length() && part.region(end, text.length()).lookingAt()) {
-                sum += Double.parseDouble(part.group(1)) * UNITS["smhdw".indexOf(part.group(2))];
-                end = part.end();
-              }
-              if (end == 0 || end < text.length() || sum > Integer.MAX_VALUE) {
-                throw invalid(directive, "a time such as 30 or 1m30s");
-              }
-              return (int) sum;
-            });
+        .map(directive -> {
+          String text = directive.value().toLowerCase(Locale.ROOT);
+          Matcher part = TIME.matcher(text);
+          double sum = 0;
+          int end = 0;
+          while (end < text.length() && part.region(end, text.length()).lookingAt()) {
+            sum += Double.parseDouble(part.group(1)) * UNITS["smhdw".indexOf(part.group(2))];
+            end = part.end();
+          }
+          if (end == 0 || end < text.length() || sum > Integer.MAX_VALUE) {
+            throw invalid(directive, "a time such as 30 or 1m30s");
+          }
+          return (int) sum;
+        });
   }
 
   /** Returns the problem that a value is not what a keyword needs. */

@@ -42,20 +42,19 @@ public final class SshTokens {
       Map<String, String> variables) {
     return TOKEN
         .matcher(word)
-        .replaceAll(
-            token -> {
-              String letter = token.group(1);
-              String value =
-                  letter == null
-                      ? variables.get(token.group(2))
-                      : letter.equals("%") ? "%" : tokens.get(letter);
-              if (value == null) {
-                throw SshDirective.invalid(
-                    directive.place(),
-                    "\"%s\" contains \"%s\", which has no value."
-                        .formatted(directive.keyword(), token.group()));
-              }
-              return Matcher.quoteReplacement(value);
-            });
+        .replaceAll(token -> {
+          String letter = token.group(1);
+          String value =
+              letter == null
+                  ? variables.get(token.group(2))
+                  : letter.equals("%") ? "%" : tokens.get(letter);
+          if (value == null) {
+            throw SshDirective.invalid(
+                directive.place(),
+                "\"%s\" contains \"%s\", which has no value."
+                    .formatted(directive.keyword(), token.group()));
+          }
+          return Matcher.quoteReplacement(value);
+        });
   }
 }

@@ -45,12 +45,11 @@ public final class AnsibleRecap implements EventSink {
     if (event instanceof Event.RunEnded ended) {
       ended
           .hosts()
-          .forEach(
-              (host, counts) -> {
-                if (counts.unreachable()) {
-                  lost.add(host);
-                }
-              });
+          .forEach((host, counts) -> {
+            if (counts.unreachable()) {
+              lost.add(host);
+            }
+          });
     }
   }
 
@@ -60,23 +59,20 @@ public final class AnsibleRecap implements EventSink {
 
   List<String> lines(SortedMap<HostName, HostSummary> hosts) {
     List<String> lines = new ArrayList<>(List.of("", "PLAY RECAP " + "*".repeat(69)));
-    hosts.forEach(
-        (host, counts) -> {
-          int ran = counts.ok() + counts.changed();
-          lines.add(
-              "%-26s : ok=%-4d changed=%-4d unreachable=%-4d failed=%-4d skipped=%-4d rescued=%-4d ignored=%-4d"
-                  .formatted(
-                      host,
-                      ran == 0 && counts.unreachable()
-                          ? 0
-                          : ran + corrections.getOrDefault(host, 0),
-                      counts.changed(),
-                      counts.unreachable() ? 1 : 0,
-                      counts.failed() + counts.refused() + (counts.locked() ? 1 : 0),
-                      counts.skipped() + counts.unknown(),
-                      count(host, Excuse.RESCUED),
-                      count(host, Excuse.IGNORED)));
-        });
+    hosts.forEach((host, counts) -> {
+      int ran = counts.ok() + counts.changed();
+      lines.add(
+          "%-26s : ok=%-4d changed=%-4d unreachable=%-4d failed=%-4d skipped=%-4d rescued=%-4d ignored=%-4d"
+              .formatted(
+                  host,
+                  ran == 0 && counts.unreachable() ? 0 : ran + corrections.getOrDefault(host, 0),
+                  counts.changed(),
+                  counts.unreachable() ? 1 : 0,
+                  counts.failed() + counts.refused() + (counts.locked() ? 1 : 0),
+                  counts.skipped() + counts.unknown(),
+                  count(host, Excuse.RESCUED),
+                  count(host, Excuse.IGNORED)));
+    });
     lines.add("");
     return lines;
   }

@@ -40,14 +40,12 @@ final class Failures {
       Map<HostName, HostSummary> hosts, Function<EqualResults.Group, String> headline) {
     List<EqualResults.Group> left =
         all.stream()
-            .map(
-                group ->
-                    new EqualResults.Group(
-                        group.result(),
-                        group.hosts().stream()
-                            .filter(
-                                host -> hosts.containsKey(host) && hosts.get(host).isUnfinished())
-                            .toList()))
+            .map(group ->
+                new EqualResults.Group(
+                    group.result(),
+                    group.hosts().stream()
+                        .filter(host -> hosts.containsKey(host) && hosts.get(host).isUnfinished())
+                        .toList()))
             .filter(group -> !group.hosts().isEmpty())
             .toList();
     List<String> lines = new ArrayList<>();

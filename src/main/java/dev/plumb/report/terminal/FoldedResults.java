@@ -41,20 +41,16 @@ final class FoldedResults {
   /** Returns the lines in the order of their first results, and forgets them. */
   List<Line> take() {
     List<Line> lines = new ArrayList<>();
-    waiting.forEach(
-        (key, tasks) ->
-            tasks.values().stream()
-                .gather(Gatherers.windowFixed(TASKS_IN_LINE))
-                .forEach(
-                    some ->
-                        lines.add(
-                            new Line(
-                                some.getFirst().getFirst(),
-                                key.hosts(),
-                                some.stream()
-                                        .map(FoldedResults::title)
-                                        .collect(Collectors.joining("; "))
-                                    + (key.cause().isEmpty() ? "" : ": " + key.cause())))));
+    waiting.forEach((key, tasks) ->
+        tasks.values().stream()
+            .gather(Gatherers.windowFixed(TASKS_IN_LINE))
+            .forEach(some ->
+                lines.add(
+                    new Line(
+                        some.getFirst().getFirst(),
+                        key.hosts(),
+                        some.stream().map(FoldedResults::title).collect(Collectors.joining("; "))
+                            + (key.cause().isEmpty() ? "" : ": " + key.cause())))));
     waiting.clear();
     return lines;
   }

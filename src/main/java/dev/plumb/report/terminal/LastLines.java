@@ -70,12 +70,11 @@ final class LastLines {
     Optional.ofNullable(byCompleteness.get(true))
         .ifPresent(hosts -> lines.add(subject(hosts) + " undone."));
     Optional.ofNullable(byCompleteness.get(false))
-        .ifPresent(
-            hosts ->
-                lines.add(
-                    subject(hosts)
-                        + " partly undone. What remains: "
-                        + some(undone.values().stream().flatMap(List::stream), "; ")));
+        .ifPresent(hosts ->
+            lines.add(
+                subject(hosts)
+                    + " partly undone. What remains: "
+                    + some(undone.values().stream().flatMap(List::stream), "; ")));
     return lines;
   }
 
@@ -86,11 +85,10 @@ final class LastLines {
   private static List<String> outages(List<Outage> all, int room, boolean hasCommand) {
     if (all.size() <= Math.max(room, 1)) {
       return all.stream()
-          .map(
-              each ->
-                  hasCommand && each.state() == Outage.State.DOWN && !each.command().isEmpty()
-                      ? "%s on %s is down.".formatted(each.service(), each.host())
-                      : each.describe())
+          .map(each ->
+              hasCommand && each.state() == Outage.State.DOWN && !each.command().isEmpty()
+                  ? "%s on %s is down.".formatted(each.service(), each.host())
+                  : each.describe())
           .toList();
     }
     List<String> lines = new ArrayList<>();

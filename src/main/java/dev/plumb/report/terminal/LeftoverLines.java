@@ -59,22 +59,17 @@ final class LeftoverLines {
     byText(
             all.stream().filter(Leftover::grantsAccess).toList(),
             each -> each.kind() + " " + each.name())
-        .forEach(
-            line ->
-                lines.add(
-                    "    still grants access on "
-                        + HostLabel.of(line.hosts())
-                        + ": "
-                        + line.text()));
+        .forEach(line ->
+            lines.add(
+                "    still grants access on " + HostLabel.of(line.hosts()) + ": " + line.text()));
     return lines;
   }
 
   private static List<Line> byText(List<Leftover> all, Function<Leftover, String> text) {
     Map<String, List<HostName>> hosts = new LinkedHashMap<>();
     Leftover.accessFirst(all)
-        .forEach(
-            each ->
-                hosts.computeIfAbsent(text.apply(each), _ -> new ArrayList<>()).add(each.host()));
+        .forEach(each ->
+            hosts.computeIfAbsent(text.apply(each), _ -> new ArrayList<>()).add(each.host()));
     return hosts.entrySet().stream().map(each -> new Line(each.getValue(), each.getKey())).toList();
   }
 }

@@ -76,12 +76,9 @@ public final class LiveScreen implements Screen {
     Thread.ofPlatform()
         .daemon()
         .name("live area")
-        .start(
-            () ->
-                screen.drawLoop(
-                    columns > 0
-                        ? () -> new Size(columns, rows)
-                        : new TerminalSizeSource(onResize)));
+        .start(() ->
+            screen.drawLoop(
+                columns > 0 ? () -> new Size(columns, rows) : new TerminalSizeSource(onResize)));
     return screen;
   }
 

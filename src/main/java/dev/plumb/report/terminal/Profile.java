@@ -133,12 +133,10 @@ public final class Profile implements RunTrace {
   private void addTasks(List<String> lines) {
     List<Map.Entry<RoundTrip.Source, Sum>> slowest =
         tasks.entrySet().stream()
-            .map(
-                task ->
-                    Map.entry(
-                        task.getKey(),
-                        Collections.max(
-                            task.getValue().values(), Comparator.comparing(Sum::commands))))
+            .map(task ->
+                Map.entry(
+                    task.getKey(),
+                    Collections.max(task.getValue().values(), Comparator.comparing(Sum::commands))))
             .sorted(
                 Comparator.comparing(
                         (Map.Entry<RoundTrip.Source, Sum> task) -> task.getValue().commands())

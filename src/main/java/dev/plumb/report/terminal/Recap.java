@@ -27,30 +27,27 @@ record Recap(SortedMap<HostName, HostSummary> hosts, Map<Excuse, Map<HostName, I
   List<String> lines(TextStyle style) {
     boolean all = hosts.size() <= MAX_LISTED;
     Map<String, Row> rows = new LinkedHashMap<>();
-    hosts.forEach(
-        (host, counts) -> {
-          if (all || RunSummary.worst(counts) != Status.OK) {
-            rows.computeIfAbsent(
-                    all ? host.value() : text(host, counts),
-                    _ -> new Row(counts, new ArrayList<>()))
-                .hosts()
-                .add(host);
-          }
-        });
+    hosts.forEach((host, counts) -> {
+      if (all || RunSummary.worst(counts) != Status.OK) {
+        rows.computeIfAbsent(
+                all ? host.value() : text(host, counts), _ -> new Row(counts, new ArrayList<>()))
+            .hosts()
+            .add(host);
+      }
+    });
     int width =
         rows.values().stream()
             .mapToInt(row -> HostLabel.ofSorted(row.hosts()).length())
             .max()
             .orElse(0);
     return rows.values().stream()
-        .map(
-            row -> {
-              String label = HostLabel.ofSorted(row.hosts());
-              return style.status(
-                      RunSummary.worst(row.counts()), label + " ".repeat(width - label.length()))
-                  + " : "
-                  + text(row.hosts().getFirst(), row.counts());
-            })
+        .map(row -> {
+          String label = HostLabel.ofSorted(row.hosts());
+          return style.status(
+                  RunSummary.worst(row.counts()), label + " ".repeat(width - label.length()))
+              + " : "
+              + text(row.hosts().getFirst(), row.counts());
+        })
         .toList();
   }
 

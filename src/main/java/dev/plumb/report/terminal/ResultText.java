@@ -66,11 +66,10 @@ final class ResultText {
   /** Returns whether nothing ever had a value, and no diff was requested. */
   static boolean isNew(TaskResult result) {
     return result.differences().stream()
-        .allMatch(
-            change ->
-                change.before().equals("absent")
-                    && change.diff().isEmpty()
-                    && change.origin() == Origin.NONE);
+        .allMatch(change ->
+            change.before().equals("absent")
+                && change.diff().isEmpty()
+                && change.origin() == Origin.NONE);
   }
 
   /** Returns whether a check would only create something that was never applied. */
@@ -80,11 +79,10 @@ final class ResultText {
             <= (result.hasCause(ResultCause.Kind.PREREQUISITE) ? 1 : 0)
         && result.differences().stream().anyMatch(change -> change.before().equals("absent"))
         && result.differences().stream()
-            .allMatch(
-                change ->
-                    change.before().matches("absent|none")
-                        && change.diff().isEmpty()
-                        && (change.origin() == Origin.PENDING || change.origin() == Origin.NONE));
+            .allMatch(change ->
+                change.before().matches("absent|none")
+                    && change.diff().isEmpty()
+                    && (change.origin() == Origin.PENDING || change.origin() == Origin.NONE));
   }
 
   /**

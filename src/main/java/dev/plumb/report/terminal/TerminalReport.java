@@ -119,30 +119,28 @@ public final class TerminalReport implements EventSink {
             "Leftovers, which the playbook made and no longer declares (see plumb prune)");
         found
             .removal()
-            .ifPresent(
-                command ->
-                    print(
-                        command.isEmpty() || !showsAll()
-                            ? List.of(
-                                "To remove the accounts for good, name them in a prune with --also.")
-                            : List.of("To remove the accounts for good:", "    " + command)));
+            .ifPresent(command ->
+                print(
+                    command.isEmpty() || !showsAll()
+                        ? List.of(
+                            "To remove the accounts for good, name them in a prune with --also.")
+                        : List.of("To remove the accounts for good:", "    " + command)));
         printLeftovers(
             Leftover.select(found.leftovers(), false),
             "undeclared",
             "Undeclared things, which no task declares and no package owns");
         found
             .suggestion()
-            .ifPresent(
-                variable ->
-                    suggestion =
-                        (Leftover.select(found.leftovers(), false).isEmpty()
-                                ? "The usual places have nothing undeclared. "
-                                : "")
-                            + "To have each check report additions there as drift, set this variable for these hosts."
-                            + (variable.contains("\n  except:")
-                                ? " A prune removes what you delete from \"except\".\n"
-                                : "\n")
-                            + variable.indent(4));
+            .ifPresent(variable ->
+                suggestion =
+                    (Leftover.select(found.leftovers(), false).isEmpty()
+                            ? "The usual places have nothing undeclared. "
+                            : "")
+                        + "To have each check report additions there as drift, set this variable for these hosts."
+                        + (variable.contains("\n  except:")
+                            ? " A prune removes what you delete from \"except\".\n"
+                            : "\n")
+                        + variable.indent(4));
       }
       case Event.Validated validated -> validations.addAll(validated.validations());
       case Event.Warned warned -> {
@@ -455,10 +453,8 @@ public final class TerminalReport implements EventSink {
     printUnknowns();
     heading = style.bold(title);
     LeftoverLines.of(leftovers, verbose)
-        .forEach(
-            line ->
-                print(
-                    List.of(
-                        columns(Status.SKIPPED, word, HostLabel.of(line.hosts())) + line.text())));
+        .forEach(line ->
+            print(
+                List.of(columns(Status.SKIPPED, word, HostLabel.of(line.hosts())) + line.text())));
   }
 }

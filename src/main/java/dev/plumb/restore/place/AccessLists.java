@@ -92,11 +92,10 @@ final class AccessLists {
         directories,
         of("group")
             .map(Section::user)
-            .filter(
-                group ->
-                    of("accounts")
-                        .flatMap(all -> all.lines().stream())
-                        .noneMatch(line -> line.startsWith(group + ":")))
+            .filter(group ->
+                of("accounts")
+                    .flatMap(all -> all.lines().stream())
+                    .noneMatch(line -> line.startsWith(group + ":")))
             .toList(),
         places.authorizedKeys(),
         places.crontabs(),
@@ -218,32 +217,31 @@ final class AccessLists {
             .map(user -> user[0]);
     Stream.concat(listed.stream(), primary)
         .distinct()
-        .forEach(
-            user -> {
-              Thing thing =
-                  new Thing(
-                      "user",
-                      Thing.MEMBERSHIP,
-                      user + " in " + fields[0],
-                      "",
-                      List.of(user, fields[0]),
-                      Thing.PRESENT,
-                      "");
-              boolean isPrimary = !listed.contains(user);
-              all.add(
-                  new Addition(
-                      thing,
-                      isPrimary
-                          ? List.of(thing.id(), Thing.named("user", Resource.USER, user, true).id())
-                          : List.of(thing.id()),
-                      "/etc/group",
-                      thing.name(),
-                      user,
-                      age(group.time()),
-                      user.equals(login.user()) || local.contains(user)
-                          ? needOfAccount(user)
-                          : isPrimary ? Addition.Need.PRIMARY_GROUP : Addition.Need.OTHER_SOURCE));
-            });
+        .forEach(user -> {
+          Thing thing =
+              new Thing(
+                  "user",
+                  Thing.MEMBERSHIP,
+                  user + " in " + fields[0],
+                  "",
+                  List.of(user, fields[0]),
+                  Thing.PRESENT,
+                  "");
+          boolean isPrimary = !listed.contains(user);
+          all.add(
+              new Addition(
+                  thing,
+                  isPrimary
+                      ? List.of(thing.id(), Thing.named("user", Resource.USER, user, true).id())
+                      : List.of(thing.id()),
+                  "/etc/group",
+                  thing.name(),
+                  user,
+                  age(group.time()),
+                  user.equals(login.user()) || local.contains(user)
+                      ? needOfAccount(user)
+                      : isPrimary ? Addition.Need.PRIMARY_GROUP : Addition.Need.OTHER_SOURCE));
+        });
   }
 
   private Optional<Addition> key(Section file, String line) {
@@ -282,11 +280,10 @@ final class AccessLists {
     }
     return login
         .key()
-        .map(
-            own ->
-                own.equals(data) || (line.contains("cert-authority") && isCertificate(own))
-                    ? Addition.Need.KNOWN
-                    : Addition.Need.NOTHING)
+        .map(own ->
+            own.equals(data) || (line.contains("cert-authority") && isCertificate(own))
+                ? Addition.Need.KNOWN
+                : Addition.Need.NOTHING)
         .orElse(Addition.Need.POSSIBLE_KEY);
   }
 
@@ -330,18 +327,17 @@ final class AccessLists {
         if (isNamed) {
           Stream.of(owner, "")
               .distinct()
-              .forEach(
-                  user ->
-                      ids.add(
-                          new Thing(
-                                  "cron",
-                                  isVariable ? "cron variable" : "cron job",
-                                  "",
-                                  "",
-                                  List.of(user, name),
-                                  "",
-                                  "")
-                              .id()));
+              .forEach(user ->
+                  ids.add(
+                      new Thing(
+                              "cron",
+                              isVariable ? "cron variable" : "cron job",
+                              "",
+                              "",
+                              List.of(user, name),
+                              "",
+                              "")
+                          .id()));
         }
         all.add(
             new Addition(

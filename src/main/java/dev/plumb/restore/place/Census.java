@@ -109,11 +109,10 @@ public record Census(
     // Packages may list a directory below /usr without that.
     String parts =
         places.directories().stream()
-            .flatMap(
-                path ->
-                    Stream.concat(
-                        Stream.of(path.replaceFirst("^/usr/", "/") + "/"),
-                        Stream.of(UNITS).filter(_ -> path.startsWith(SYSTEMD))))
+            .flatMap(path ->
+                Stream.concat(
+                    Stream.of(path.replaceFirst("^/usr/", "/") + "/"),
+                    Stream.of(UNITS).filter(_ -> path.startsWith(SYSTEMD))))
             .collect(Collectors.joining("\n"));
     return Probe.combine(
         Probe.all(
@@ -149,10 +148,8 @@ public record Census(
       case Reading.Observed<String>(String paths) -> {
         paths
             .lines()
-            .forEach(
-                path ->
-                    packaged.addAll(
-                        List.of(path, "/usr" + path, path.replaceFirst("^/usr/", "/"))));
+            .forEach(path ->
+                packaged.addAll(List.of(path, "/usr" + path, path.replaceFirst("^/usr/", "/"))));
         for (int i = 0; i < answers.directories().size(); i++) {
           String directory = answers.places().directories().get(i);
           switch (answers.directories().get(i)) {
@@ -170,9 +167,8 @@ public record Census(
                 records.stream()
                     .skip(1)
                     .filter(each -> !each.startsWith(LINK))
-                    .map(
-                        each ->
-                            entry(each, directory, records.getFirst(), targets, packaged, access))
+                    .map(each ->
+                        entry(each, directory, records.getFirst(), targets, packaged, access))
                     .forEach(entries::add);
               }
             }
@@ -250,9 +246,8 @@ public record Census(
             && !packaged.contains(UNITS + unit);
     return Stream.of(Resource.RUNNING_SERVICE, Resource.ENABLED_SERVICE)
         .filter(_ -> isOwnUnit)
-        .map(
-            kind ->
-                new Thing("service", kind, unit, "", List.of(unit, "system"), Thing.PRESENT, ""))
+        .map(kind ->
+            new Thing("service", kind, unit, "", List.of(unit, "system"), Thing.PRESENT, ""))
         .toList();
   }
 }

@@ -88,12 +88,10 @@ public record Places(
     entries.map().keySet().stream()
         .filter(key -> !KEYS.contains(key))
         .findFirst()
-        .ifPresent(
-            key -> {
-              throw invalid(
-                  written,
-                  "has no key \"%s\". Valid keys: %s".formatted(key, String.join(", ", KEYS)));
-            });
+        .ifPresent(key -> {
+          throw invalid(
+              written, "has no key \"%s\". Valid keys: %s".formatted(key, String.join(", ", KEYS)));
+        });
     Function<String, List<String>> list =
         key -> texts(entries.get(key).orElse(Value.nothing()), key, written);
     String accounts =
@@ -171,16 +169,15 @@ public record Places(
   public boolean excepts(Addition addition) {
     Thing thing = addition.thing();
     return except.stream()
-        .anyMatch(
-            pattern ->
-                thing.file().startsWith(pattern.endsWith("/") ? pattern : pattern + "/")
-                    || Stream.of(
-                            thing.name(),
-                            thing.describe(),
-                            addition.kind() + " " + thing.name(),
-                            thing.file(),
-                            addition.text())
-                        .anyMatch(name -> Wildcards.match(pattern, name)));
+        .anyMatch(pattern ->
+            thing.file().startsWith(pattern.endsWith("/") ? pattern : pattern + "/")
+                || Stream.of(
+                        thing.name(),
+                        thing.describe(),
+                        addition.kind() + " " + thing.name(),
+                        thing.file(),
+                        addition.text())
+                    .anyMatch(name -> Wildcards.match(pattern, name)));
   }
 
   /** Returns the same places with other exceptions. */

@@ -100,14 +100,11 @@ public final class Adoption {
     return RunHooks.NONE
         .observing(this::ended)
         .withGuard(new Observer())
-        .followedBy(
-            check -> {
-              run = check;
-              facts =
-                  reach == CheckReach.AS_IN_APPLY ? new OtherFacts(check, request.host()) : null;
-              return UndeclaredThings.search(
-                  check, others, listsUsual, found -> atEnd(check, found));
-            });
+        .followedBy(check -> {
+          run = check;
+          facts = reach == CheckReach.AS_IN_APPLY ? new OtherFacts(check, request.host()) : null;
+          return UndeclaredThings.search(check, others, listsUsual, found -> atEnd(check, found));
+        });
   }
 
   /** Has the check treat the check mode as that of a plan does. */
@@ -220,10 +217,9 @@ public final class Adoption {
     }
     found
         .problems()
-        .forEach(
-            why ->
-                report.verdicts.add(
-                    Verdict.refused("an exclusive place", "It is unknown: " + why + ".")));
+        .forEach(why ->
+            report.verdicts.add(
+                Verdict.refused("an exclusive place", "It is unknown: " + why + ".")));
     if (!tree.isUnchanged()) {
       nameOtherHosts(check, users);
     }
@@ -408,20 +404,16 @@ public final class Adoption {
         }
         Map<NewTask, String> problems = problems(playbook, () -> trial.apply(copy), things);
         Map.copyOf(things.tasks)
-            .forEach(
-                (thing, tasks) ->
-                    tasks.stream()
-                        .filter(problems::containsKey)
-                        .findFirst()
-                        .ifPresent(
-                            task ->
-                                things.refuse(
-                                    thing,
-                                    "A task of the module %s is not in sync with it: %s\nDeclare it yourself in %s."
-                                        .formatted(
-                                            task.module(),
-                                            problems.get(task),
-                                            tree.shown(play.place())))));
+            .forEach((thing, tasks) ->
+                tasks.stream()
+                    .filter(problems::containsKey)
+                    .findFirst()
+                    .ifPresent(task ->
+                        things.refuse(
+                            thing,
+                            "A task of the module %s is not in sync with it: %s\nDeclare it yourself in %s."
+                                .formatted(
+                                    task.module(), problems.get(task), tree.shown(play.place())))));
       } finally {
         PrivateFiles.delete(directory);
       }
@@ -468,10 +460,9 @@ public final class Adoption {
         .problem()
         .map(Diagnostic::detail)
         .or(() -> result.message().filter(_ -> result.differences().isEmpty()))
-        .orElseGet(
-            () ->
-                result.differences().stream()
-                    .map(TaskResult.PropertyChange::describe)
-                    .collect(Collectors.joining(", ", "", ".")));
+        .orElseGet(() ->
+            result.differences().stream()
+                .map(TaskResult.PropertyChange::describe)
+                .collect(Collectors.joining(", ", "", ".")));
   }
 }

@@ -73,10 +73,9 @@ public final class AdoptionReport {
     Redaction redaction = secrets.redaction();
     if (writes) {
       tree.write()
-          .ifPresent(
-              copies ->
-                  notes.add(
-                      "The project is no git repository, so " + copies + " has the former files."));
+          .ifPresent(copies ->
+              notes.add(
+                  "The project is no git repository, so " + copies + " has the former files."));
     }
     List<String> lines = new ArrayList<>(tree.diff(secrets));
     endParagraph(lines);

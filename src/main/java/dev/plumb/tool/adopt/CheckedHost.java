@@ -53,11 +53,8 @@ record CheckedHost(EngineRun run, HostRun host, List<CheckedHost.Call> calls) {
   /** Returns the files of a spec. Only those that are copied have a source. */
   static List<Placed> placed(Record spec) {
     return withTemplates(spec)
-        .map(
-            each ->
-                isRendered(each)
-                    ? new Placed(each.entry(), Optional.empty(), each.content())
-                    : each)
+        .map(each ->
+            isRendered(each) ? new Placed(each.entry(), Optional.empty(), each.content()) : each)
         .toList();
   }
 
@@ -109,13 +106,12 @@ record CheckedHost(EngineRun run, HostRun host, List<CheckedHost.Call> calls) {
     return run.shared()
         .tasks()
         .preparer()
-        .drafting(
-            (name, stored) -> {
-              Path path = WorkingTree.locate(name);
-              String text = drafts.getOrDefault(WorkingTree.real(path), stored);
-              read.putIfAbsent(path, text);
-              return text;
-            });
+        .drafting((name, stored) -> {
+          Path path = WorkingTree.locate(name);
+          String text = drafts.getOrDefault(WorkingTree.real(path), stored);
+          read.putIfAbsent(path, text);
+          return text;
+        });
   }
 
   /** Returns what finds the variables of a call. */

@@ -87,25 +87,23 @@ final class DriftedFile {
             : patch(found.bytes(), sources.getFirst());
     Map<Path, Bytes> stored = new HashMap<>();
     Map<Path, Bytes> all = tree.replacements();
-    edits.forEach(
-        (path, content) -> {
-          stored.put(path, tree.replaceable(path));
-          Bytes earlier = all.put(WorkingTree.real(path), content);
-          if (copied.isPresent() && earlier != null && !earlier.equals(content)) {
-            throw new NotAdoptableException(
-                "Another file with the source %s has other changes.".formatted(tree.shown(path)));
-          }
-        });
+    edits.forEach((path, content) -> {
+      stored.put(path, tree.replaceable(path));
+      Bytes earlier = all.put(WorkingTree.real(path), content);
+      if (copied.isPresent() && earlier != null && !earlier.equals(content)) {
+        throw new NotAdoptableException(
+            "Another file with the source %s has other changes.".formatted(tree.shown(path)));
+      }
+    });
     String advice = "Put that into a vault, and edit " + tree.shown(sources.getFirst()) + ".";
-    edits.forEach(
-        (path, content) ->
-            secrets.refuse(
-                file.path().value(),
-                path.toString(),
-                stored.getOrDefault(path, Bytes.EMPTY),
-                content,
-                found.isPrivate(),
-                advice));
+    edits.forEach((path, content) ->
+        secrets.refuse(
+            file.path().value(),
+            path.toString(),
+            stored.getOrDefault(path, Bytes.EMPTY),
+            content,
+            found.isPrivate(),
+            advice));
     if (copied.isEmpty() && file.after() instanceof Content.Inline(Bytes rendered)) {
       secrets.refuse(file.path().value(), "", rendered, withOpeners(found.bytes()), false, advice);
     }
@@ -132,16 +130,14 @@ final class DriftedFile {
     List<Path> all = new ArrayList<>(users.original(call).read().keySet());
     Optional<Path> inTree =
         CheckedHost.templateInTree(call.call().spec(), change)
-            .flatMap(
-                named ->
-                    all.stream()
-                        .filter(each -> WorkingTree.real(each).equals(WorkingTree.real(named)))
-                        .findFirst());
-    inTree.ifPresent(
-        main -> {
-          all.remove(main);
-          all.addFirst(main);
-        });
+            .flatMap(named ->
+                all.stream()
+                    .filter(each -> WorkingTree.real(each).equals(WorkingTree.real(named)))
+                    .findFirst());
+    inTree.ifPresent(main -> {
+      all.remove(main);
+      all.addFirst(main);
+    });
     boolean isWhole =
         own(CheckedHost.placed(call.call().spec()))
             .filter(each -> each.entry().isEmpty() && each.source().isEmpty())
@@ -180,12 +176,11 @@ final class DriftedFile {
       return false;
     }
     return Stream.concat(before.get().keySet().stream(), after.get().keySet().stream())
-        .allMatch(
-            line -> {
-              long wanted = after.get().getOrDefault(line, 0L);
-              long gained = wanted - before.get().getOrDefault(line, 0L);
-              return gained * (found.getOrDefault(line, 0L) - wanted) >= 0;
-            });
+        .allMatch(line -> {
+          long wanted = after.get().getOrDefault(line, 0L);
+          long gained = wanted - before.get().getOrDefault(line, 0L);
+          return gained * (found.getOrDefault(line, 0L) - wanted) >= 0;
+        });
   }
 
   private static Map<String, Long> counts(String text) {
@@ -267,10 +262,8 @@ final class DriftedFile {
     now.read().forEach((path, text) -> files.add(new TemplateText(path, text, syntax)));
     files.sort(Comparator.comparing(each -> !each.path.equals(main)));
     // What a template reads as data is a value.
-    files.removeIf(
-        each ->
-            !each.path.equals(main)
-                && each.path.toString().matches("(?s).*\\.(ya?ml|json|ini|csv)"));
+    files.removeIf(each ->
+        !each.path.equals(main) && each.path.toString().matches("(?s).*\\.(ya?ml|json|ini|csv)"));
     // Only for the template of the task itself is it known which delimiters hold.
     if (Stream.concat(Stream.of(task.args().toString()), now.read().values().stream())
         .anyMatch(TemplateSyntax::mayChangeOpeners)) {

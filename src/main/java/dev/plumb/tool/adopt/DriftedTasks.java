@@ -91,10 +91,9 @@ record DriftedTasks(
             && isWholeFile
             && shown
                 .lastApplied()
-                .filter(
-                    last ->
-                        new DriftedFile(users, tree, secrets, call, change)
-                            .hasEditsSince(last.commit()))
+                .filter(last ->
+                    new DriftedFile(users, tree, secrets, call, change)
+                        .hasEditsSince(last.commit()))
                 .isPresent();
     if (origin != Origin.DRIFT && !isInDoubt && !(followsHost && selection.has(path))) {
       return Optional.of(
@@ -146,11 +145,10 @@ record DriftedTasks(
         // A copy names the file in its destination first, in case that is a directory.
         .reduce((first, next) -> first.path().parent().equals(next.path()) ? next : first)
         // The copy of a directory names its entries before their properties.
-        .map(
-            use ->
-                use.tree() && space > 0
-                    ? use.path() + "/" + change.property().substring(0, space)
-                    : use.path().value())
+        .map(use ->
+            use.tree() && space > 0
+                ? use.path() + "/" + change.property().substring(0, space)
+                : use.path().value())
         .orElse("");
   }
 

@@ -133,30 +133,26 @@ final class MissingThings {
             .filter(each -> adopted.contains(each.neededBy()) && !decided.contains(each.thing()))
             .filter(each -> tasks.stream().noneMatch(task -> brings(task, each)))
             .collect(Collectors.groupingBy(Found::thing, LinkedHashMap::new, Collectors.toList()));
-    byThing.forEach(
-        (thing, all) -> {
-          Found first = all.getFirst();
-          String users =
-              all.stream().map(Found::neededBy).distinct().collect(Collectors.joining(", "));
-          if (!first.pack().isEmpty()) {
-            report.notes.add(
-                "No task names the package %s, whose %s is needed by %s."
-                    .formatted(first.pack(), thing, users));
-          } else if (first.kind() != Kind.GROUP || !byThing.containsKey("user " + first.name())) {
-            report.verdicts.add(
-                new Verdict(
-                    thing,
-                    Verdict.Kind.MISSING,
-                    "It is needed by %s, and no task declares it. %s"
-                        .formatted(users, remedy(first))));
-          }
-        });
-    problems.forEach(
-        (thing, why) -> {
-          if (adopted.contains(thing)) {
-            report.notes.add("plumb cannot tell what %s needs. %s".formatted(thing, why));
-          }
-        });
+    byThing.forEach((thing, all) -> {
+      Found first = all.getFirst();
+      String users = all.stream().map(Found::neededBy).distinct().collect(Collectors.joining(", "));
+      if (!first.pack().isEmpty()) {
+        report.notes.add(
+            "No task names the package %s, whose %s is needed by %s."
+                .formatted(first.pack(), thing, users));
+      } else if (first.kind() != Kind.GROUP || !byThing.containsKey("user " + first.name())) {
+        report.verdicts.add(
+            new Verdict(
+                thing,
+                Verdict.Kind.MISSING,
+                "It is needed by %s, and no task declares it. %s".formatted(users, remedy(first))));
+      }
+    });
+    problems.forEach((thing, why) -> {
+      if (adopted.contains(thing)) {
+        report.notes.add("plumb cannot tell what %s needs. %s".formatted(thing, why));
+      }
+    });
   }
 
   private static String remedy(Found missing) {

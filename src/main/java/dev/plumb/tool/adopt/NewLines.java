@@ -49,12 +49,8 @@ record NewLines(
         .sorted(Comparator.comparingLong(Option::rank))
         .map(Option::edit)
         .distinct()
-        .filter(
-            edit ->
-                render
-                    .apply(List.of(edit))
-                    .filter(text -> text.contentEquals(expected))
-                    .isPresent())
+        .filter(edit ->
+            render.apply(List.of(edit)).filter(text -> text.contentEquals(expected)).isPresent())
         .findFirst();
   }
 
@@ -120,10 +116,8 @@ record NewLines(
         && map.result
             .substring(start, lines.at())
             .lines()
-            .anyMatch(
-                each ->
-                    each.startsWith("[")
-                        || (!each.isBlank() && indentation(each) < indentation(line)));
+            .anyMatch(each ->
+                each.startsWith("[") || (!each.isBlank() && indentation(each) < indentation(line)));
   }
 
   private static int indentation(String line) {

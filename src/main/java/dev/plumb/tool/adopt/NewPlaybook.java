@@ -86,10 +86,8 @@ final class NewPlaybook {
                 Comparator.comparing(
                         (Value value) -> !value.place().source().equals(model.place().source()))
                     .thenComparing(value -> value.place().line()))
-            .ifPresent(
-                value ->
-                    lines.add(
-                        "  " + keyword.replace("user", "remote_user") + ": " + written(value)));
+            .ifPresent(value ->
+                lines.add("  " + keyword.replace("user", "remote_user") + ": " + written(value)));
       }
     }
     Set<String> sources = new LinkedHashSet<>();
@@ -97,20 +95,17 @@ final class NewPlaybook {
     model
         .vars()
         .map()
-        .forEach(
-            (name, value) -> {
-              if (!name.startsWith("ansible_") || !value.isScalar() || !value.place().known()) {
-                return;
-              }
-              Path file = WorkingTree.locate(value.place().source().name());
-              if (!file.equals(WorkingTree.locate(model.place().source().name()))) {
-                sources.add(
-                    form.isTrial() ? file.toString() : directory().relativize(file).toString());
-              } else if (!Redaction.isSecret(name, value)
-                  && !redaction.hasSecret(value.toString())) {
-                own.add("    " + name + ": " + written(value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (!name.startsWith("ansible_") || !value.isScalar() || !value.place().known()) {
+            return;
+          }
+          Path file = WorkingTree.locate(value.place().source().name());
+          if (!file.equals(WorkingTree.locate(model.place().source().name()))) {
+            sources.add(form.isTrial() ? file.toString() : directory().relativize(file).toString());
+          } else if (!Redaction.isSecret(name, value) && !redaction.hasSecret(value.toString())) {
+            own.add("    " + name + ": " + written(value));
+          }
+        });
     if (!sources.isEmpty()) {
       lines.add("  vars_files: " + scalar(List.copyOf(sources)));
     }
@@ -129,11 +124,9 @@ final class NewPlaybook {
     lines.add("    - name: " + text(task.name()));
     lines.add("      " + module(task.module()) + ":");
     task.source()
-        .ifPresent(
-            content ->
-                lines.add(
-                    "        src: "
-                        + text(store(String.valueOf(task.args().get("dest")), content))));
+        .ifPresent(content ->
+            lines.add(
+                "        src: " + text(store(String.valueOf(task.args().get("dest")), content))));
     task.args().forEach((name, value) -> lines.add("        " + name + ": " + scalar(value)));
     if (form.isTrial()) {
       lines.add("      ignore_errors: true");

@@ -66,17 +66,15 @@ final class OtherHosts {
           Stream.concat(
                   TaskInstance.of(play, play.tasks()).stream().filter(each -> mayUse(each.task())),
                   users.stream()
-                      .filter(
-                          each ->
-                              each.includedBy().isPresent()
-                                  && each.play().place().equals(play.place())))
+                      .filter(each ->
+                          each.includedBy().isPresent()
+                              && each.play().place().equals(play.place())))
               .toList();
       boolean mayInclude =
           users.stream()
-              .anyMatch(
-                  user ->
-                      !user.play().place().equals(play.place())
-                          && play.tasks().stream().anyMatch(task -> mayInclude(task, user)));
+              .anyMatch(user ->
+                  !user.play().place().equals(play.place())
+                      && play.tasks().stream().anyMatch(task -> mayInclude(task, user)));
       for (HostName host : of(run, play)) {
         for (TaskInstance task : tasks) {
           if (!host.equals(own) && !certain.contains(host)) {

@@ -82,13 +82,9 @@ record PathTasks(
   /** Returns a call that makes or edits a path. */
   Optional<CheckedHost.Call> declaring(RemotePath path) {
     return host.calls().stream()
-        .filter(
-            call ->
-                call.uses(
-                    use ->
-                        use.access() != PathUse.Access.AFFECTS
-                            && use.changes()
-                            && use.path().equals(path)))
+        .filter(call ->
+            call.uses(use ->
+                use.access() != PathUse.Access.AFFECTS && use.changes() && use.path().equals(path)))
         .findFirst();
   }
 

@@ -64,10 +64,8 @@ final class SourceMap {
     files.forEach(file -> marked.put(file, marked(file, markers)));
     return render
         .apply(marked)
-        .filter(
-            text ->
-                !MARKER.matcher(result).find()
-                    && MARKER.matcher(text).replaceAll("").equals(result))
+        .filter(text ->
+            !MARKER.matcher(result).find() && MARKER.matcher(text).replaceAll("").equals(result))
         .map(text -> new SourceMap(result).read(text, markers));
   }
 

@@ -80,12 +80,11 @@ final class SourceUsers {
 
   List<Call> of(Set<Path> files) {
     return host.calls().stream()
-        .filter(
-            call ->
-                copies(call.call().spec(), files)
-                    || original(call).read().keySet().stream()
-                        .map(WorkingTree::real)
-                        .anyMatch(files::contains))
+        .filter(call ->
+            copies(call.call().spec(), files)
+                || original(call).read().keySet().stream()
+                    .map(WorkingTree::real)
+                    .anyMatch(files::contains))
         .toList();
   }
 

@@ -36,10 +36,9 @@ record TemplateEdit(Piece piece, int from, int to, String text) {
       String version = text.append(file.text, copied, file.text.length()).toString();
       if (file.gainsCodeIn(version)
           || edits.stream()
-              .anyMatch(
-                  edit ->
-                      edit.piece.kind() == Kind.RAW
-                          && edit.text.matches("(?is).*(endraw|noparse).*"))) {
+              .anyMatch(edit ->
+                  edit.piece.kind() == Kind.RAW
+                      && edit.text.matches("(?is).*(endraw|noparse).*"))) {
         return Optional.empty();
       }
       texts.put(file, version);

@@ -129,11 +129,10 @@ final class TemplatePatch {
         .flatMap(some -> TemplateEdit.apply(some).stream())
         .filter(texts -> render.apply(texts).filter(wanted::equals).isPresent())
         .findFirst()
-        .orElseThrow(
-            () ->
-                notRendered(
-                    edits.stream().map(TemplateEdit::piece).toList(),
-                    deltas.getFirst().getSource().getPosition()));
+        .orElseThrow(() ->
+            notRendered(
+                edits.stream().map(TemplateEdit::piece).toList(),
+                deltas.getFirst().getSource().getPosition()));
   }
 
   private List<TemplateEdit> onOneSide(Function<List<TemplateEdit>, TemplateEdit> side) {
@@ -314,12 +313,10 @@ final class TemplatePatch {
           || isWithinValue(from)
           || isWithinValue(to)
           || IntStream.range(from, to)
-              .anyMatch(
-                  at ->
-                      map.isValue(at)
-                          && map.owner(at).stream()
-                              .allMatch(
-                                  piece -> piece.blocks().anyMatch(block -> block.isInline)))) {
+              .anyMatch(at ->
+                  map.isValue(at)
+                      && map.owner(at).stream()
+                          .allMatch(piece -> piece.blocks().anyMatch(block -> block.isInline)))) {
         throw changedValue(line, 0);
       }
       withValues.add(line);

@@ -114,9 +114,8 @@ record TemplateSyntax(boolean isJinja, Map<String, String> options, FreeMarkerSy
             braces
                 + openers().stream().map(this::pattern).collect(Collectors.joining("|", "(", ")")))
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    literal("{").repeat(found.group(1).length()) + literal(found.group(2))));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                literal("{").repeat(found.group(1).length()) + literal(found.group(2))));
   }
 }

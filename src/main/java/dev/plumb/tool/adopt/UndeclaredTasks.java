@@ -175,15 +175,13 @@ final class UndeclaredTasks {
     return change
             .file()
             .filter(file -> file.path().value().equals(addition.file()))
-            .map(
-                file ->
-                    file.after() instanceof Content.Inline(var text)
-                        && !text.utf8().contains(addition.text()))
+            .map(file ->
+                file.after() instanceof Content.Inline(var text)
+                    && !text.utf8().contains(addition.text()))
             .orElse(false)
         || (thing.isPath()
-            && call.uses(
-                use ->
-                    use.access() == PathUse.Access.REMOVES && use.path().contains(thing.file())));
+            && call.uses(use ->
+                use.access() == PathUse.Access.REMOVES && use.path().contains(thing.file())));
   }
 
   /** Returns the tasks for a file outside of the places; none if it is {@link #doubtful}. */
@@ -197,17 +195,14 @@ final class UndeclaredTasks {
     Optional<Call> declaring =
         paths
             .declaring(path)
-            .or(
-                () ->
-                    host.calls().stream()
-                        .filter(
-                            call ->
-                                call.uses(
-                                    use ->
-                                        use.tree()
-                                            && use.access() == PathUse.Access.WRITES
-                                            && use.mayChange(path)))
-                        .findFirst());
+            .or(() ->
+                host.calls().stream()
+                    .filter(call ->
+                        call.uses(use ->
+                            use.tree()
+                                && use.access() == PathUse.Access.WRITES
+                                && use.mayChange(path)))
+                    .findFirst());
     if (declaring.isPresent()) {
       throw new NotAdoptableException(
           "The task at %s manages it or its directory, and finds no difference in it."
@@ -248,12 +243,11 @@ final class UndeclaredTasks {
             .collect(Collectors.toSet());
     return found.all().stream()
         .map(each -> each.addition().orElseThrow())
-        .filter(
-            each ->
-                accounts.contains(
-                    each.thing().kind().equals(Thing.MEMBERSHIP)
-                        ? each.thing().address().getFirst()
-                        : each.owner()))
+        .filter(each ->
+            accounts.contains(
+                each.thing().kind().equals(Thing.MEMBERSHIP)
+                    ? each.thing().address().getFirst()
+                    : each.owner()))
         .map(each -> each.thing().describe())
         .filter(name -> !tasks.containsKey(name))
         .toList();

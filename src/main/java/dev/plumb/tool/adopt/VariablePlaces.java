@@ -67,16 +67,15 @@ final class VariablePlaces implements TemplatePatch.Places {
 
   private static String code(Value value) {
     List<String> all = new ArrayList<>();
-    value.forEachScalar(
-        part -> {
-          if (part instanceof Value.Text text && text.template()) {
-            all.add(
-                CODE.matcher(text.text())
-                    .results()
-                    .map(MatchResult::group)
-                    .collect(Collectors.joining(" ")));
-          }
-        });
+    value.forEachScalar(part -> {
+      if (part instanceof Value.Text text && text.template()) {
+        all.add(
+            CODE.matcher(text.text())
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining(" ")));
+      }
+    });
     return String.join(" ", all);
   }
 

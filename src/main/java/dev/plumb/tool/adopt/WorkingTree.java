@@ -308,41 +308,39 @@ public final class WorkingTree {
   List<String> diff(Secrets secrets) {
     List<String> lines = new ArrayList<>();
     Set<Path> encrypted = ControlPaths.LOCAL.encryptedByGit(edits.keySet());
-    edits.forEach(
-        (path, edit) -> {
-          String name = shown(path);
-          if (encrypted.contains(path) || edit.isPrivate()) {
-            lines.add(
-                DiffNote.of(
-                    name,
-                    encrypted.contains(path)
-                        ? "a filter of git may encrypt it"
-                        : "the host's file is private; read it before you commit"));
-            return;
-          }
-          Bytes before = edit.before().orElse(Bytes.EMPTY);
-          List<String> diff = TextDiff.unified(name, before.utf8(), edit.after().utf8());
-          if (diff.size() < 2) {
-            lines.add(
-                !diff.isEmpty()
-                    ? diff.getFirst()
-                    : edit.before().isEmpty()
-                        ? "New empty file " + name
-                        : "Only line endings or the encoding differ in " + name);
-            return;
-          }
-          lines.add("--- " + (edit.before().isPresent() ? name : "/dev/null"));
-          lines.add("+++ " + name);
-          FileSecrets masks = secrets.of(name, "", before, edit.after(), false);
-          // Secrets has examined the new lines.
-          diff.subList(2, diff.size())
-              .forEach(
-                  line ->
-                      lines.add(
-                          line.matches("(?s)[- ].*")
-                              ? line.charAt(0) + masks.mask(line.substring(1))
-                              : line));
-        });
+    edits.forEach((path, edit) -> {
+      String name = shown(path);
+      if (encrypted.contains(path) || edit.isPrivate()) {
+        lines.add(
+            DiffNote.of(
+                name,
+                encrypted.contains(path)
+                    ? "a filter of git may encrypt it"
+                    : "the host's file is private; read it before you commit"));
+        return;
+      }
+      Bytes before = edit.before().orElse(Bytes.EMPTY);
+      List<String> diff = TextDiff.unified(name, before.utf8(), edit.after().utf8());
+      if (diff.size() < 2) {
+        lines.add(
+            !diff.isEmpty()
+                ? diff.getFirst()
+                : edit.before().isEmpty()
+                    ? "New empty file " + name
+                    : "Only line endings or the encoding differ in " + name);
+        return;
+      }
+      lines.add("--- " + (edit.before().isPresent() ? name : "/dev/null"));
+      lines.add("+++ " + name);
+      FileSecrets masks = secrets.of(name, "", before, edit.after(), false);
+      // Secrets has examined the new lines.
+      diff.subList(2, diff.size())
+          .forEach(line ->
+              lines.add(
+                  line.matches("(?s)[- ].*")
+                      ? line.charAt(0) + masks.mask(line.substring(1))
+                      : line));
+    });
     return lines;
   }
 

@@ -114,11 +114,10 @@ final class CallTranslator {
       case "dict" ->
           Code.of(
               args.named().entrySet().stream()
-                  .map(
-                      e ->
-                          translator.text(e.getKey()).text()
-                              + ": "
-                              + translator.translate(e.getValue()).text())
+                  .map(e ->
+                      translator.text(e.getKey()).text()
+                          + ": "
+                          + translator.translate(e.getValue()).text())
                   .collect(Collectors.joining(", ", "{", "}")),
               ValueKind.MAPPING);
       default ->
@@ -167,11 +166,10 @@ final class CallTranslator {
       case "vars" -> {
         Code variable = Code.of(".vars[" + text + "]", ValueKind.ANY);
         yield Optional.ofNullable(args.named().get("default"))
-            .map(
-                each ->
-                    Code.of(
-                        "(" + variable.text() + "!" + translator.translate(each).operand() + ")",
-                        ValueKind.ANY))
+            .map(each ->
+                Code.of(
+                    "(" + variable.text() + "!" + translator.translate(each).operand() + ")",
+                    ValueKind.ANY))
             .orElse(variable);
       }
       case "varnames" -> Code.of("varnames(" + text + ")", ValueKind.LIST);

@@ -109,18 +109,16 @@ public final class Converter {
       }
     }
     texts.forEach((path, text) -> readTypes(path, text.text()));
-    texts.forEach(
-        (path, text) -> {
-          if (!isTemplate(path.toString())) {
-            check.read(text, hasVariables(path));
-          }
-        });
-    FACTS.forEach(
-        (module, name) -> {
-          if (texts.values().stream().anyMatch(text -> text.text().contains(module))) {
-            variables.putIfAbsent(name, ValueKind.FACT);
-          }
-        });
+    texts.forEach((path, text) -> {
+      if (!isTemplate(path.toString())) {
+        check.read(text, hasVariables(path));
+      }
+    });
+    FACTS.forEach((module, name) -> {
+      if (texts.values().stream().anyMatch(text -> text.text().contains(module))) {
+        variables.putIfAbsent(name, ValueKind.FACT);
+      }
+    });
     texts.forEach(this::convert);
   }
 
@@ -213,12 +211,11 @@ public final class Converter {
       for (YamlOutline document : YamlOutline.of(text)) {
         document
             .entries()
-            .forEach(
-                entry ->
-                    variables.merge(
-                        entry.key().text(),
-                        type(entry.value()),
-                        (one, other) -> one == other ? one : ValueKind.ANY));
+            .forEach(entry ->
+                variables.merge(
+                    entry.key().text(),
+                    type(entry.value()),
+                    (one, other) -> one == other ? one : ValueKind.ANY));
       }
     } catch (IllegalArgumentException _) {
       // The conversion of the file reports it.
@@ -248,11 +245,10 @@ public final class Converter {
         List<TemplateTranslator.Result> results = new ArrayList<>(template.results());
         check
             .ofFile(source.text(), text)
-            .ifPresent(
-                how ->
-                    results.add(
-                        new TemplateTranslator.Result(
-                            Verdict.NEEDS_YOU, 0, path.toString(), Set.of(how))));
+            .ifPresent(how ->
+                results.add(
+                    new TemplateTranslator.Result(
+                        Verdict.NEEDS_YOU, 0, path.toString(), Set.of(how))));
         addAll(results, source);
         converted.put(Path.of(path.toString().replaceFirst("\\.j2$", ".ftl")), text);
       } else {

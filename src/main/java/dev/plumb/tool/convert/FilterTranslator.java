@@ -277,22 +277,19 @@ final class FilterTranslator {
       return unsupported("select");
     }
     String condition =
-        translator.lambda(
-            item -> {
-              Expr value =
-                  byAttribute && words.getFirst() instanceof Expr.Str(String name)
-                      ? path(item, name)
-                      : item;
-              Expr test =
-                  words.size() > skip && words.get(skip) instanceof Expr.Str(String name)
-                      ? new Expr.Test(
-                          value,
-                          name,
-                          new Expr.Args(words.subList(skip + 1, words.size()), Map.of()))
-                      : value;
-              Code truth = translator.truth(test);
-              return reject ? ExpressionTranslator.not(truth) : truth;
-            });
+        translator.lambda(item -> {
+          Expr value =
+              byAttribute && words.getFirst() instanceof Expr.Str(String name)
+                  ? path(item, name)
+                  : item;
+          Expr test =
+              words.size() > skip && words.get(skip) instanceof Expr.Str(String name)
+                  ? new Expr.Test(
+                      value, name, new Expr.Args(words.subList(skip + 1, words.size()), Map.of()))
+                  : value;
+          Code truth = translator.truth(test);
+          return reject ? ExpressionTranslator.not(truth) : truth;
+        });
     return translator.translate(of).builtIn("filter(" + condition + ")", ValueKind.LIST);
   }
 }

@@ -106,12 +106,8 @@ final class MacroTranslator {
     StringBuilder tag = new StringBuilder("<@").append(name);
     args.list().forEach(each -> tag.append(' ').append(expressions.translate(each).operand()));
     args.named()
-        .forEach(
-            (key, value) ->
-                tag.append(' ')
-                    .append(key)
-                    .append('=')
-                    .append(expressions.translate(value).operand()));
+        .forEach((key, value) ->
+            tag.append(' ').append(key).append('=').append(expressions.translate(value).operand()));
     return Optional.of(tag.append("/>").toString());
   }
 
@@ -133,15 +129,13 @@ final class MacroTranslator {
             .forEach(names::add);
         macros.put(macro.group(1), List.copyOf(names));
         names.stream()
-            .filter(
-                name ->
-                    tags.stream()
-                        .anyMatch(
-                            text ->
-                                TESTED
-                                    .matcher(text)
-                                    .results()
-                                    .anyMatch(test -> test.group(1).equals(name))))
+            .filter(name ->
+                tags.stream()
+                    .anyMatch(text ->
+                        TESTED
+                            .matcher(text)
+                            .results()
+                            .anyMatch(test -> test.group(1).equals(name))))
             .forEach(optional::add);
       }
     }
@@ -174,17 +168,15 @@ final class MacroTranslator {
     List<String> names = macros.getOrDefault(macro.group(1), List.of());
     String words =
         names.stream()
-            .map(
-                name ->
-                    Optional.ofNullable(REST.get(name))
-                        .or(
-                            () ->
-                                parameters
-                                    .getOrDefault(name, Optional.empty())
-                                    .map(value -> expressions.translate(value).operand())
-                                    .or(() -> Optional.of("omit").filter(_ -> isOptional(name))))
-                        .map(value -> " " + name + "=" + value)
-                        .orElse(" " + name))
+            .map(name ->
+                Optional.ofNullable(REST.get(name))
+                    .or(() ->
+                        parameters
+                            .getOrDefault(name, Optional.empty())
+                            .map(value -> expressions.translate(value).operand())
+                            .or(() -> Optional.of("omit").filter(_ -> isOptional(name))))
+                    .map(value -> " " + name + "=" + value)
+                    .orElse(" " + name))
             .collect(Collectors.joining());
     blocks.openMacro(macro.group(1), names);
     expressions.enter(
@@ -208,12 +200,11 @@ final class MacroTranslator {
     Map<String, Expr> others = new LinkedHashMap<>(args.named());
     others.keySet().removeAll(declared);
     args.named()
-        .forEach(
-            (name, value) -> {
-              if (declared.contains(name)) {
-                given.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (declared.contains(name)) {
+            given.put(name, value);
+          }
+        });
     if (!others.isEmpty()) {
       given.put("kwargs", new Expr.Call(new Expr.Name("dict"), new Expr.Args(List.of(), others)));
     }

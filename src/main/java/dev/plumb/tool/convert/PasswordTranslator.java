@@ -24,10 +24,9 @@ final class PasswordTranslator {
   Code hash(Code password, Expr.Args args) {
     Expr salt =
         args.get(1, "salt")
-            .orElseThrow(
-                () ->
-                    new Untranslatable(
-                        "Without a salt, password_hash returns another hash in each run, which changes the host again. Add one, such as hash(inventory_hostname)[0..<16]."));
+            .orElseThrow(() ->
+                new Untranslatable(
+                    "Without a salt, password_hash returns another hash in each run, which changes the host again. Add one, such as hash(inventory_hostname)[0..<16]."));
     if (args.get(2, "salt_size").or(() -> args.get(4, "ident")).isPresent()) {
       throw new Untranslatable(
           "The function \"password_hash\" has no argument for the size of the salt or the version of the algorithm.");

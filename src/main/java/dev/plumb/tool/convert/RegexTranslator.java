@@ -83,14 +83,13 @@ final class RegexTranslator {
   private String regex(Expr.Args args, int size, String before, String after) {
     StringBuilder start = new StringBuilder();
     args.named()
-        .forEach(
-            (option, value) -> {
-              if (!FLAGS.containsKey(option) || !(value instanceof Expr.Constant(var truth))) {
-                throw new Untranslatable(
-                    "Write the option \"%s\" into the regular expression.".formatted(option));
-              }
-              start.append(truth.orElse(false) ? "(?" + FLAGS.get(option) + ")" : "");
-            });
+        .forEach((option, value) -> {
+          if (!FLAGS.containsKey(option) || !(value instanceof Expr.Constant(var truth))) {
+            throw new Untranslatable(
+                "Write the option \"%s\" into the regular expression.".formatted(option));
+          }
+          start.append(truth.orElse(false) ? "(?" + FLAGS.get(option) + ")" : "");
+        });
     if (args.list().size() != size) {
       throw new Untranslatable("Write the options into the regular expression, such as (?i).");
     }

@@ -55,13 +55,12 @@ final class TranslationCheck implements Scope {
   private void add(Value.Entries more) {
     // The report shows results.
     more.map()
-        .forEach(
-            (name, value) ->
-                variables.putIfAbsent(
-                    name,
-                    Redaction.isSecretName(name)
-                        ? new Value.Unknown("it is a secret", Place.NONE)
-                        : value));
+        .forEach((name, value) ->
+            variables.putIfAbsent(
+                name,
+                Redaction.isSecretName(name)
+                    ? new Value.Unknown("it is a secret", Place.NONE)
+                    : value));
   }
 
   @Override

@@ -300,21 +300,20 @@ final class YamlTranslator {
                   key.equals("var")
                       ? translator.translate(jinja).text()
                       : translator.condition(jinja));
-      result.ifPresent(
-          code -> {
-            // Within braces or brackets, a question mark ends a plain scalar.
-            boolean needsQuotes =
-                node.style() == ' '
-                    && code.contains("?")
-                    && END_IN_FLOW
-                        .matcher(source.text())
-                        .region(node.end(), source.text().length())
-                        .lookingAt();
-            replace(node, YamlText.expression(code, needsQuotes ? '"' : node.style()));
-            if (!key.equals("var")) {
-              check.ofCondition(node.text(), code).ifPresent(how -> differs(node, how));
-            }
-          });
+      result.ifPresent(code -> {
+        // Within braces or brackets, a question mark ends a plain scalar.
+        boolean needsQuotes =
+            node.style() == ' '
+                && code.contains("?")
+                && END_IN_FLOW
+                    .matcher(source.text())
+                    .region(node.end(), source.text().length())
+                    .lookingAt();
+        replace(node, YamlText.expression(code, needsQuotes ? '"' : node.style()));
+        if (!key.equals("var")) {
+          check.ofCondition(node.text(), code).ifPresent(how -> differs(node, how));
+        }
+      });
       return result.isPresent() ? Optional.empty() : problem();
     }
     boolean block = node.style() == '|' || node.style() == '>';

@@ -269,11 +269,10 @@ public final class GitCheckout implements ProjectCheckout {
               ? own.git("config", "remote.origin.url")
               : Optional.empty();
     }
-    return url.map(
-        text ->
-            text.replaceFirst("^(\\w+://)?([^/]*@)?", "")
-                .replaceFirst(":(\\d+/|/)?", "/")
-                .replaceFirst("/?(\\.git)?/?$", ""));
+    return url.map(text ->
+        text.replaceFirst("^(\\w+://)?([^/]*@)?", "")
+            .replaceFirst(":(\\d+/|/)?", "/")
+            .replaceFirst("/?(\\.git)?/?$", ""));
   }
 
   @Override

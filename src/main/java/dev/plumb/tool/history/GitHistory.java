@@ -85,10 +85,9 @@ final class GitHistory implements CommitHistory {
   public boolean isClean() {
     return head().isPresent()
         && git("status", "--porcelain", "-z", "--untracked-files=all")
-            .filter(
-                status ->
-                    Stream.of(status.split("\0"))
-                        .allMatch(line -> line.isEmpty() || line.matches(NO_INPUT)))
+            .filter(status ->
+                Stream.of(status.split("\0"))
+                    .allMatch(line -> line.isEmpty() || line.matches(NO_INPUT)))
             .isPresent();
   }
 

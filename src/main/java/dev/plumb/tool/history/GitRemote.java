@@ -58,10 +58,8 @@ final class GitRemote {
         .lines()
         .map(line -> line.split("\t", 2))
         .filter(tip -> tip.length == 2 && tip[0].matches(CommitHistory.COMMIT))
-        .forEach(
-            tip ->
-                (tip[1].equals("HEAD") || tip[1].equals(upstream) ? published : others)
-                    .add(tip[0]));
+        .forEach(tip ->
+            (tip[1].equals("HEAD") || tip[1].equals(upstream) ? published : others).add(tip[0]));
     Set<String> wanted = new LinkedHashSet<>(published);
     // Another branch would bring its whole history into a shallow clone.
     others.stream().limit(clone.isComplete() ? MAX_BRANCHES : 0).forEach(wanted::add);

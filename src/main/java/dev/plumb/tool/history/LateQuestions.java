@@ -136,18 +136,14 @@ public final class LateQuestions implements QuestionMemory {
     // Only now are all secrets of the run known.
     Set<Question> secret = new HashSet<>(shared.keySet());
     Map<String, Boolean> searched = new HashMap<>();
-    secret.removeIf(
-        question ->
-            Stream.concat(
-                    question.command().words().stream(),
-                    Stream.of(question.command().environment().toString()))
-                .noneMatch(
-                    word -> searched.computeIfAbsent(word, environment.redaction()::hasSecret)));
+    secret.removeIf(question ->
+        Stream.concat(
+                question.command().words().stream(),
+                Stream.of(question.command().environment().toString()))
+            .noneMatch(word -> searched.computeIfAbsent(word, environment.redaction()::hasSecret)));
     Map<HostName, List<Question>> all = new TreeMap<>(last);
-    next.forEach(
-        (host, questions) ->
-            all.put(
-                host, questions.stream().filter(question -> !secret.contains(question)).toList()));
+    next.forEach((host, questions) ->
+        all.put(host, questions.stream().filter(question -> !secret.contains(question)).toList()));
     all.values().removeIf(List::isEmpty);
     if (all.equals(last)) {
       return;

@@ -26,11 +26,10 @@ public final class Repetitions {
     List<RecordedRun> applied =
         applies.stream()
             .filter(run -> run.command().equals(applies.getFirst().command()))
-            .filter(
-                run ->
-                    run.end()
-                        .filter(end -> ExitStatus.of(end, Mode.APPLY) == ExitStatus.DONE)
-                        .isPresent())
+            .filter(run ->
+                run.end()
+                    .filter(end -> ExitStatus.of(end, Mode.APPLY) == ExitStatus.DONE)
+                    .isPresent())
             .limit(RUNS)
             .toList();
     List<String> lines = new ArrayList<>();

@@ -67,12 +67,11 @@ public final class RunHistory {
    */
   public RecordedRun read(String id) {
     return find(id.equals(LAST) ? ids().stream().findFirst().orElse(id) : id)
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "Unknown run",
-                    "There is no recorded run \"%s\". To list the runs:\n    plumb runs"
-                        .formatted(id)));
+        .orElseThrow(() ->
+            new BadInputException(
+                "Unknown run",
+                "There is no recorded run \"%s\". To list the runs:\n    plumb runs"
+                    .formatted(id)));
   }
 
   /**
@@ -182,10 +181,8 @@ public final class RunHistory {
     return first.get("process").stream()
         .filter(pid -> pid instanceof Value.Num)
         .flatMap(pid -> ProcessHandle.of(((Value.Num) pid).exact().longValue()).stream())
-        .anyMatch(
-            process ->
-                process.isAlive()
-                    && process.info().startInstant().filter(latest::isBefore).isEmpty());
+        .anyMatch(process ->
+            process.isAlive() && process.info().startInstant().filter(latest::isBefore).isEmpty());
   }
 
   private Path events(String id) {

@@ -50,12 +50,11 @@ record CommandRules(
     if (!shell || !SEVERAL_COMMANDS.matcher(operators).find()) {
       replacement
           .apply(line)
-          .ifPresent(
-              module ->
-                  found.accept(
-                      LintRule.COMMAND_INSTEAD_OF_MODULE,
-                      "The module %1$s does what the command of \"%2$s\" does, but only if it is needed, and a check predicts it. See its arguments:\n    plumb doc %1$s"
-                          .formatted(module, task.name())));
+          .ifPresent(module ->
+              found.accept(
+                  LintRule.COMMAND_INSTEAD_OF_MODULE,
+                  "The module %1$s does what the command of \"%2$s\" does, but only if it is needed, and a check predicts it. See its arguments:\n    plumb doc %1$s"
+                      .formatted(module, task.name())));
     }
     if (shell
         && PIPE.matcher(operators).find()
@@ -71,11 +70,10 @@ record CommandRules(
 
   private static String line(Value.Entries args) {
     return args.get("argv")
-        .map(
-            argv ->
-                argv instanceof Value.Items words
-                    ? words.list().stream().map(Value::toString).collect(Collectors.joining(" "))
-                    : "")
+        .map(argv ->
+            argv instanceof Value.Items words
+                ? words.list().stream().map(Value::toString).collect(Collectors.joining(" "))
+                : "")
         .or(() -> args.get("cmd").map(Value::toString))
         .orElse("");
   }

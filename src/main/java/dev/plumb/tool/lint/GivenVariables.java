@@ -35,13 +35,12 @@ public final class GivenVariables {
     List<Map<String, Value>> all = new ArrayList<>(hosts);
     all.add(extraVars);
     for (Map<String, Value> vars : all) {
-      vars.forEach(
-          (name, value) -> {
-            if (seen.computeIfAbsent(name, _ -> Collections.newSetFromMap(new IdentityHashMap<>(2)))
-                .add(value)) {
-              given.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
-            }
-          });
+      vars.forEach((name, value) -> {
+        if (seen.computeIfAbsent(name, _ -> Collections.newSetFromMap(new IdentityHashMap<>(2)))
+            .add(value)) {
+          given.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
+        }
+      });
     }
   }
 
@@ -59,32 +58,29 @@ public final class GivenVariables {
     Map<String, Setting> settings = Setting.ofRoles(files.roles());
     List<Diagnostic> found = new ArrayList<>();
     SettingValues values = new SettingValues(found::add);
-    given.forEach(
-        (name, all) -> {
-          Setting setting = settings.get(name);
-          if (setting != null) {
-            all.forEach(value -> values.check(name, setting, value));
-          }
-        });
+    given.forEach((name, all) -> {
+      Setting setting = settings.get(name);
+      if (setting != null) {
+        all.forEach(value -> values.check(name, setting, value));
+      }
+    });
     new MisspeltNames(files, settings, project)
         .among(given, extraNames, isLint)
-        .forEach(
-            (name, meant) ->
-                given
-                    .getOrDefault(name, List.of())
-                    .forEach(
-                        value ->
-                            found.add(
-                                Diagnostic.warning(
-                                    LintRule.MISSPELT_VARIABLE.summary(),
-                                    placeOfName(name, value.place()),
-                                    "No playbook, role or template uses \"%s\", so it has no effect.%s"
-                                        .formatted(
-                                            name,
-                                            meant
-                                                .map(DidYouMean::suggestion)
-                                                .orElse(
-                                                    " It is none of the settings that the roles describe."))))));
+        .forEach((name, meant) ->
+            given
+                .getOrDefault(name, List.of())
+                .forEach(value ->
+                    found.add(
+                        Diagnostic.warning(
+                            LintRule.MISSPELT_VARIABLE.summary(),
+                            placeOfName(name, value.place()),
+                            "No playbook, role or template uses \"%s\", so it has no effect.%s"
+                                .formatted(
+                                    name,
+                                    meant
+                                        .map(DidYouMean::suggestion)
+                                        .orElse(
+                                            " It is none of the settings that the roles describe."))))));
 
     // A comment can skip a rule on its line.
     found.removeIf(new SkippedRules(Set.of())::contain);
@@ -114,13 +110,12 @@ public final class GivenVariables {
         .distinct()
         .forEach(each -> equal.computeIfAbsent(each.detail(), _ -> new ArrayList<>()).add(each));
     return equal.values().stream()
-        .map(
-            same ->
-                Diagnostic.warning(
-                        same.getFirst().summary(),
-                        same.getFirst().place().withoutText(),
-                        same.getFirst().detail())
-                    .withContext(same.size() == 1 ? "" : "the first of " + same.size() + " places"))
+        .map(same ->
+            Diagnostic.warning(
+                    same.getFirst().summary(),
+                    same.getFirst().place().withoutText(),
+                    same.getFirst().detail())
+                .withContext(same.size() == 1 ? "" : "the first of " + same.size() + " places"))
         .toList();
   }
 }

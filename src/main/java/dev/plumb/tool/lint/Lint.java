@@ -90,12 +90,11 @@ public final class Lint {
     // Only the check of a host knows whether a task renders them, so their errors are warnings.
     usage.ownFiles().stream()
         .flatMap(file -> syntax.apply(file).stream())
-        .map(
-            problem ->
-                LintRule.of(problem.asWarning()).isPresent() || !problem.isError()
-                    ? problem
-                    : Diagnostic.warning(
-                        LintRule.INVALID_TEMPLATE.summary(), problem.place(), problem.detail()))
+        .map(problem ->
+            LintRule.of(problem.asWarning()).isPresent() || !problem.isError()
+                ? problem
+                : Diagnostic.warning(
+                    LintRule.INVALID_TEMPLATE.summary(), problem.place(), problem.detail()))
         .forEach(found::add);
     Stream.concat(usage.ownFiles().stream(), usage.jinjaFiles().stream())
         .flatMap(file -> ConflictMarkers.in(file.name(), file.text()).stream())
@@ -104,19 +103,17 @@ public final class Lint {
     usage.nondeterministic().forEach(this::warnNondeterministic);
     usage
         .crlf()
-        .forEach(
-            (place, file) ->
-                warn(
-                    LintRule.CRLF_TEMPLATE,
-                    place,
-                    "The template %s has CRLF line endings, and the file on the host gets them too. Save it with LF, or state the line ending:\n    newline_sequence: \"\\n\""
-                        .formatted(file)));
+        .forEach((place, file) ->
+            warn(
+                LintRule.CRLF_TEMPLATE,
+                place,
+                "The template %s has CRLF line endings, and the file on the host gets them too. Save it with LF, or state the line ending:\n    newline_sequence: \"\\n\""
+                    .formatted(file)));
     List<Play> plays = playbooks.stream().flatMap(each -> each.plays().stream()).toList();
     usage
         .jinja()
-        .forEach(
-            (place, expression) ->
-                found.add(jinja.problem(expression, isSet(expression.name(), plays), place)));
+        .forEach((place, expression) ->
+            found.add(jinja.problem(expression, isSet(expression.name(), plays), place)));
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
         found.addAll(UntranslatedParts.in(play));
@@ -180,13 +177,12 @@ public final class Lint {
     task.location().role().ifPresent(role -> check(role, play, usage));
     task.register()
         .filter(name -> play.vars().get(name).isPresent())
-        .ifPresent(
-            name ->
-                warn(
-                    LintRule.SHADOWED_VARIABLE,
-                    play.vars().keyPlace(name),
-                    "After the task \"%s\" this value is not visible: the task registers its result as \"%s\". Rename one of them."
-                        .formatted(task.name(), name)));
+        .ifPresent(name ->
+            warn(
+                LintRule.SHADOWED_VARIABLE,
+                play.vars().keyPlace(name),
+                "After the task \"%s\" this value is not visible: the task registers its result as \"%s\". Rename one of them."
+                    .formatted(task.name(), name)));
     secrets(task.inherited().vars());
     Value.Entries args = args(task);
     secrets(args);
@@ -288,18 +284,17 @@ public final class Lint {
   }
 
   private void quotes(Value value) {
-    value.forEachScalar(
-        part -> {
-          if (part instanceof Value.Text text
-              && TYPOGRAPHIC.matcher(text.text()).matches()
-              && isUnquoted(text)) {
-            warn(
-                LintRule.TYPOGRAPHIC_QUOTES,
-                text.place(),
-                "Typographic quotes do not quote: they are part of the value. Replace them with \""
-                    + " or '. To keep them, put the whole value in such quotes.");
-          }
-        });
+    value.forEachScalar(part -> {
+      if (part instanceof Value.Text text
+          && TYPOGRAPHIC.matcher(text.text()).matches()
+          && isUnquoted(text)) {
+        warn(
+            LintRule.TYPOGRAPHIC_QUOTES,
+            text.place(),
+            "Typographic quotes do not quote: they are part of the value. Replace them with \""
+                + " or '. To keep them, put the whole value in such quotes.");
+      }
+    });
   }
 
   private static boolean isUnquoted(Value.Text text) {

@@ -68,12 +68,11 @@ final class MisspeltNames {
   Map<String, Optional<String>> among(
       Map<String, List<Value>> given, Set<String> extraNames, boolean withUnknownSettings) {
     Set<String> unused = new LinkedHashSet<>(given.keySet());
-    unused.removeIf(
-        name ->
-            CONNECTION.contains(name)
-                || settings.containsKey(name)
-                || files.declared().contains(name)
-                || files.own().contains(name));
+    unused.removeIf(name ->
+        CONNECTION.contains(name)
+            || settings.containsKey(name)
+            || files.declared().contains(name)
+            || files.own().contains(name));
     if (unused.isEmpty()) {
       return Map.of();
     }

@@ -42,15 +42,14 @@ final class NearNames {
     List<String> given = words(name);
     List<String> near = new ArrayList<>();
     List<String> loose = new ArrayList<>();
-    known.forEach(
-        (other, words) -> {
-          Setting setting = settings.get(other);
-          if (isSlip(given, words) || (setting != null && isOneEditApart(name, other))) {
-            near.add(other);
-          } else if (setting != null && isOtherWording(given, words, setting)) {
-            loose.add(other);
-          }
-        });
+    known.forEach((other, words) -> {
+      Setting setting = settings.get(other);
+      if (isSlip(given, words) || (setting != null && isOneEditApart(name, other))) {
+        near.add(other);
+      } else if (setting != null && isOtherWording(given, words, setting)) {
+        loose.add(other);
+      }
+    });
     List<String> best = near.isEmpty() ? loose : near;
     return DidYouMean.nearest(name, best).or(() -> best.stream().findFirst());
   }

@@ -28,18 +28,17 @@ public final class OverriddenVariables {
     for (List<Map<String, Value>> layers : hosts) {
       Map<String, Value> winners = new HashMap<>();
       for (Map<String, Value> layer : layers.reversed()) {
-        layer.forEach(
-            (name, value) -> {
-              Place winner = winners.computeIfAbsent(name, _ -> value).place();
-              if (!winner.known()
-                  || !value.place().known()
-                  || winner.source().name().equals(value.place().source().name())
-                  || (mergesMappings && value instanceof Value.Entries)) {
-                used.add(value.place());
-              } else {
-                lost.computeIfAbsent(value.place(), place -> warning(name, place, winner));
-              }
-            });
+        layer.forEach((name, value) -> {
+          Place winner = winners.computeIfAbsent(name, _ -> value).place();
+          if (!winner.known()
+              || !value.place().known()
+              || winner.source().name().equals(value.place().source().name())
+              || (mergesMappings && value instanceof Value.Entries)) {
+            used.add(value.place());
+          } else {
+            lost.computeIfAbsent(value.place(), place -> warning(name, place, winner));
+          }
+        });
       }
     }
     lost.keySet().removeAll(used);

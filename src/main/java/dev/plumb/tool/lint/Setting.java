@@ -62,11 +62,10 @@ public record Setting(Value.Entries rules) {
     mapping(rules, "options")
         .orElse(Value.Entries.EMPTY)
         .map()
-        .forEach(
-            (name, option) ->
-                keys.put(
-                    name,
-                    new Setting(option instanceof Value.Entries own ? own : Value.Entries.EMPTY)));
+        .forEach((name, option) ->
+            keys.put(
+                name,
+                new Setting(option instanceof Value.Entries own ? own : Value.Entries.EMPTY)));
     return keys;
   }
 
@@ -119,16 +118,15 @@ public record Setting(Value.Entries rules) {
   public String takes() {
     return Stream.concat(
             types().stream()
-                .map(
-                    type ->
-                        switch (type) {
-                          case "duration" -> "a time in seconds";
-                          case "str" ->
-                              choices().isEmpty()
-                                  ? SpecifiedType.words(type)
-                                  : "one of " + String.join(", ", choices());
-                          default -> SpecifiedType.words(type);
-                        }),
+                .map(type ->
+                    switch (type) {
+                      case "duration" -> "a time in seconds";
+                      case "str" ->
+                          choices().isEmpty()
+                              ? SpecifiedType.words(type)
+                              : "one of " + String.join(", ", choices());
+                      default -> SpecifiedType.words(type);
+                    }),
             choices().isEmpty() ? also().stream() : Stream.<String>empty())
         .collect(Collectors.joining(" or "));
   }

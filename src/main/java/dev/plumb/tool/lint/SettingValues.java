@@ -52,28 +52,26 @@ record SettingValues(Consumer<Diagnostic> found) {
     }
     given
         .map()
-        .forEach(
-            (key, value) -> {
-              Setting setting = keys.get(key);
-              if (setting != null) {
-                check(name + "." + key, setting, value);
-              } else {
-                warn(
-                    given.keyPlace(key),
-                    "\"%s\" has no key \"%s\", so it has no effect. The keys are %s.%s"
-                        .formatted(
-                            name,
-                            key,
-                            String.join(", ", keys.keySet()),
-                            DidYouMean.suggestion(key, keys.keySet())));
-              }
-            });
-    keys.forEach(
-        (key, setting) -> {
-          if (setting.isRequired() && given.get(key).isEmpty()) {
-            warn(given.place(), "\"%s\" must have the key \"%s\".".formatted(name, key));
+        .forEach((key, value) -> {
+          Setting setting = keys.get(key);
+          if (setting != null) {
+            check(name + "." + key, setting, value);
+          } else {
+            warn(
+                given.keyPlace(key),
+                "\"%s\" has no key \"%s\", so it has no effect. The keys are %s.%s"
+                    .formatted(
+                        name,
+                        key,
+                        String.join(", ", keys.keySet()),
+                        DidYouMean.suggestion(key, keys.keySet())));
           }
         });
+    keys.forEach((key, setting) -> {
+      if (setting.isRequired() && given.get(key).isEmpty()) {
+        warn(given.place(), "\"%s\" must have the key \"%s\".".formatted(name, key));
+      }
+    });
   }
 
   /** A mapping that is empty, or repeats a key of the default, replaces it on purpose. */

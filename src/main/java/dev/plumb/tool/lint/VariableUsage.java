@@ -87,11 +87,10 @@ final class VariableUsage {
   /** Returns the template files that Ansible content names, if they have the usual delimiters. */
   List<SourceText> jinjaFiles() {
     return jinjaFiles.stream()
-        .flatMap(
-            file ->
-                text(file)
-                    .map(text -> new SourceText(file.toString(), text).in(Language.JINJA2))
-                    .stream())
+        .flatMap(file ->
+            text(file)
+                .map(text -> new SourceText(file.toString(), text).in(Language.JINJA2))
+                .stream())
         .toList();
   }
 
@@ -163,23 +162,19 @@ final class VariableUsage {
     }
     if (task.isAnsible() && !task.args().toString().matches("(?s).*_(start|end)_string\\b.*")) {
       templateNames.apply(task).stream()
-          .flatMap(
-              name ->
-                  paths(name.toString(), task, playbook).stream()
-                      .filter(Files::isRegularFile)
-                      .limit(1))
+          .flatMap(name ->
+              paths(name.toString(), task, playbook).stream().filter(Files::isRegularFile).limit(1))
           .forEach(jinjaFiles::add);
     }
     if (task.args() instanceof Value.Entries args && !task.isAnsible()) {
       args.get("src").ifPresent(src -> file(src.toString(), task, playbook));
       templateNames
           .apply(task)
-          .forEach(
-              name ->
-                  paths(name.toString(), task, playbook).stream()
-                      .filter(Files::isRegularFile)
-                      .limit(1)
-                      .forEach(ownFiles::add));
+          .forEach(name ->
+              paths(name.toString(), task, playbook).stream()
+                  .filter(Files::isRegularFile)
+                  .limit(1)
+                  .forEach(ownFiles::add));
       if (args.get("newline_sequence").isEmpty()) {
         templateNames.apply(task).forEach(name -> findCrlf(name, task, playbook));
       }

@@ -211,18 +211,16 @@ final class Disturbances {
               // Somebody else may have added to the file since.
               .filter(_ -> isAsWritten(path, content))
               .map(text -> text.before().orElse(Content.utf8("")))
-              .map(
-                  before ->
-                      Step.Write.edited(path, Optional.of(new Content.Inline(content)), before))
-              .ifPresent(
-                  revert ->
-                      add(
-                          written.get().before().isPresent() ? Kind.EDIT : Kind.INITIAL_CONTENT,
-                          path,
-                          "edit of " + path + " reverted",
-                          state,
-                          revert,
-                          restore));
+              .map(before ->
+                  Step.Write.edited(path, Optional.of(new Content.Inline(content)), before))
+              .ifPresent(revert ->
+                  add(
+                      written.get().before().isPresent() ? Kind.EDIT : Kind.INITIAL_CONTENT,
+                      path,
+                      "edit of " + path + " reverted",
+                      state,
+                      revert,
+                      restore));
       default -> {
         if (written.isPresent()) {
           add(Kind.INITIAL_CONTENT, path, "content of " + path + " changed", state, mark, restore);

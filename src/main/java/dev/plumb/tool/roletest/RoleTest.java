@@ -128,38 +128,36 @@ public final class RoleTest {
     Map<RunLog.Key, TaskResult> predicted = check.results();
     Map<RunLog.Key, TaskResult> made = apply.results();
     List<TaskResult> faulty = new ArrayList<>();
-    made.forEach(
-        (key, result) -> {
-          TaskResult prediction = predicted.get(key);
-          // An unknown task may lead to tasks that the check did not reach.
-          boolean foreseen =
-              prediction == null
-                  ? count(check, key.host(), Status.UNKNOWN) > 0
-                  : prediction.status() == Status.CHANGED || prediction.status() == Status.UNKNOWN;
-          if (result.status() == Status.CHANGED && !foreseen) {
-            faulty.add(result);
-            report.failed(
-                result,
-                "",
-                "Change not predicted",
-                "The check did not report the task, but the apply changed the host: %s. An earlier task probably changes something that it does not declare, as a command without \"creates\" does."
-                    .formatted(differences(apply.cause(result))));
-          }
-        });
-    predicted.forEach(
-        (key, prediction) -> {
-          TaskResult result = made.get(key);
-          if (prediction.status() == Status.CHANGED
-              && (result == null || result.status() != Status.CHANGED)) {
-            faulty.add(prediction);
-            report.failed(
-                prediction,
-                "",
-                "Predicted change not made",
-                "The check reported a change that the apply did not make: %s. An earlier task probably makes it without declaring it."
-                    .formatted(differences(check.cause(prediction))));
-          }
-        });
+    made.forEach((key, result) -> {
+      TaskResult prediction = predicted.get(key);
+      // An unknown task may lead to tasks that the check did not reach.
+      boolean foreseen =
+          prediction == null
+              ? count(check, key.host(), Status.UNKNOWN) > 0
+              : prediction.status() == Status.CHANGED || prediction.status() == Status.UNKNOWN;
+      if (result.status() == Status.CHANGED && !foreseen) {
+        faulty.add(result);
+        report.failed(
+            result,
+            "",
+            "Change not predicted",
+            "The check did not report the task, but the apply changed the host: %s. An earlier task probably changes something that it does not declare, as a command without \"creates\" does."
+                .formatted(differences(apply.cause(result))));
+      }
+    });
+    predicted.forEach((key, prediction) -> {
+      TaskResult result = made.get(key);
+      if (prediction.status() == Status.CHANGED
+          && (result == null || result.status() != Status.CHANGED)) {
+        faulty.add(prediction);
+        report.failed(
+            prediction,
+            "",
+            "Predicted change not made",
+            "The check reported a change that the apply did not make: %s. An earlier task probably makes it without declaring it."
+                .formatted(differences(check.cause(prediction))));
+      }
+    });
     passOthers(faulty, _ -> "the check predicted the apply");
   }
 
@@ -182,26 +180,25 @@ public final class RoleTest {
     List<TaskResult> faulty = new ArrayList<>();
     again
         .results()
-        .forEach(
-            (key, applied) -> {
-              Optional<TaskResult> seen = Optional.ofNullable(checked.get(key)).map(settled::cause);
-              List<EndedCall> calls = again.calls(applied);
-              if (applied.status() != Status.OK
-                  || seen.filter(result -> result.status() == Status.OK).isPresent()
-                  || calls.stream().noneMatch(RoleTest::mayChangeHost)) {
-                return;
-              }
-              Task task = calls.getFirst().call().instance().task();
-              if (task.neverChanges() && task.register().isPresent()) {
-                report.skipped(
-                    applied,
-                    "",
-                    "A check does not run it. To run it there, set \"check_mode: false\".");
-              } else {
-                faulty.add(applied);
-                reportBlindSpot(applied, task, seen);
-              }
-            });
+        .forEach((key, applied) -> {
+          Optional<TaskResult> seen = Optional.ofNullable(checked.get(key)).map(settled::cause);
+          List<EndedCall> calls = again.calls(applied);
+          if (applied.status() != Status.OK
+              || seen.filter(result -> result.status() == Status.OK).isPresent()
+              || calls.stream().noneMatch(RoleTest::mayChangeHost)) {
+            return;
+          }
+          Task task = calls.getFirst().call().instance().task();
+          if (task.neverChanges() && task.register().isPresent()) {
+            report.skipped(
+                applied,
+                "",
+                "A check does not run it. To run it there, set \"check_mode: false\".");
+          } else {
+            faulty.add(applied);
+            reportBlindSpot(applied, task, seen);
+          }
+        });
     passOthers(faulty, _ -> "no difference");
   }
 
@@ -247,9 +244,8 @@ public final class RoleTest {
               "No task of %s runs on the hosts of the test."
                   .formatted(verification.getFirst().file())));
     }
-    tasks.forEach(
-        (host, count) ->
-            report.passed(host, count + (count == 1 ? " task" : " tasks") + " passed"));
+    tasks.forEach((host, count) ->
+        report.passed(host, count + (count == 1 ? " task" : " tasks") + " passed"));
   }
 
   private static String differences(TaskResult result) {

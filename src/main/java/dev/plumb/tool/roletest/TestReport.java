@@ -126,13 +126,12 @@ public final class TestReport {
       HostName host, Place place, String name, Status status, Optional<Diagnostic> problem) {
     record(host, place, name, status, problem);
     print(status, host, name);
-    problem.ifPresent(
-        found -> {
-          String where = status != Status.SKIPPED && place.known() ? " (" + place + ")" : "";
-          (found.summary() + where + ": " + found.detail())
-              .lines()
-              .forEach(line -> print("      " + line));
-        });
+    problem.ifPresent(found -> {
+      String where = status != Status.SKIPPED && place.known() ? " (" + place + ")" : "";
+      (found.summary() + where + ": " + found.detail())
+          .lines()
+          .forEach(line -> print("      " + line));
+    });
   }
 
   private void record(

@@ -59,14 +59,11 @@ final class ClockUses {
     int size;
     do {
       size = all.size();
-      setters.forEach(
-          (task, names) -> {
-            if (all.contains("hostvars")
-                || all.contains("vars")
-                || !Collections.disjoint(all, names)) {
-              all.addAll(read.getOrDefault(task, Set.of()));
-            }
-          });
+      setters.forEach((task, names) -> {
+        if (all.contains("hostvars") || all.contains("vars") || !Collections.disjoint(all, names)) {
+          all.addAll(read.getOrDefault(task, Set.of()));
+        }
+      });
     } while (all.size() > size);
     return all;
   }

@@ -103,14 +103,13 @@ record PlanClaim(String plan, PlanRunner runner, Supplier<LiveInventory> invento
   private ExitStatus run(
       boolean release, List<HostName> hosts, Set<HostName> changed, Set<String> problems) {
     Stage claim =
-        Stage.of(
-            sink ->
-                runner.runSilently(
-                    new ClaimModule(plan, release),
-                    ClaimModule.arguments(runner.language()),
-                    hosts,
-                    inventory.get(),
-                    sink));
+        Stage.of(sink ->
+            runner.runSilently(
+                new ClaimModule(plan, release),
+                ClaimModule.arguments(runner.language()),
+                hosts,
+                inventory.get(),
+                sink));
     for (TaskResult result : claim.tasks()) {
       if (result.status() == Status.CHANGED) {
         changed.add(result.host());

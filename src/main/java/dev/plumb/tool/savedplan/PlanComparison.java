@@ -31,14 +31,12 @@ record PlanComparison(PlanChecks checks, PlanFile plan, Permission permission) {
   void requireSameReleases(PlanRecorder now) {
     List<TaskResult> previews = new ArrayList<>();
     now.results()
-        .forEach(
-            (name, result) -> {
-              if (ShownReleases.previews(result.reported())
-                  && Objects.equals(
-                      plan.declarations().get(name), result.declaration().orElse(null))) {
-                previews.add(result.reported());
-              }
-            });
+        .forEach((name, result) -> {
+          if (ShownReleases.previews(result.reported())
+              && Objects.equals(plan.declarations().get(name), result.declaration().orElse(null))) {
+            previews.add(result.reported());
+          }
+        });
     if (previews.isEmpty()) {
       return;
     }

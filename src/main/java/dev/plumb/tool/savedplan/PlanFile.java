@@ -115,13 +115,12 @@ record PlanFile(
       Path file, Optional<String> approved, ProcessEnvironment environment) {
     PlanKey key =
         PlanKey.find(environment)
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        ExitStatus.REFUSED,
-                        "Plan cannot be verified",
-                        "The plan was signed with a key that is missing here. Copy %s from the control machine that made the plan, or set %s on both."
-                            .formatted(PlanKey.FILE, PlanKey.VARIABLE)));
+            .orElseThrow(() ->
+                new RefusedException(
+                    ExitStatus.REFUSED,
+                    "Plan cannot be verified",
+                    "The plan was signed with a key that is missing here. Copy %s from the control machine that made the plan, or set %s on both."
+                        .formatted(PlanKey.FILE, PlanKey.VARIABLE)));
     PlanFile plan = parse(file, Optional.of(key), approved);
     String version = ProcessEnvironment.version();
     if (major(plan.version) > major(version)) {
@@ -217,24 +216,22 @@ record PlanFile(
 
   /** Returns the plan as its check with assumptions has found it, if there was one. */
   Optional<PlanFile> withAssumptions() {
-    return assuming.map(
-        found ->
-            new PlanFile(
-                id,
-                version,
-                arguments,
-                strings(found, "digests"),
-                strings(found, "declarations"),
-                values,
-                Optional.empty(),
-                events));
+    return assuming.map(found ->
+        new PlanFile(
+            id,
+            version,
+            arguments,
+            strings(found, "digests"),
+            strings(found, "declarations"),
+            values,
+            Optional.empty(),
+            events));
   }
 
   List<TaskResult> results() {
     return RecordedEvents.read(events).stream()
-        .flatMap(
-            event ->
-                event instanceof Event.TaskEnded ended ? Stream.of(ended.result()) : Stream.empty())
+        .flatMap(event ->
+            event instanceof Event.TaskEnded ended ? Stream.of(ended.result()) : Stream.empty())
         .toList();
   }
 

@@ -39,12 +39,10 @@ final class PlanKey {
     Optional<String> text =
         Optional.ofNullable(environment.variables().get(VARIABLE))
             .filter(value -> !value.isBlank())
-            .or(
-                () ->
-                    Files.exists(file)
-                        ? Optional.of(
-                            PrivateFiles.read(checked(file, environment), FILE.toString()))
-                        : Optional.empty())
+            .or(() ->
+                Files.exists(file)
+                    ? Optional.of(PrivateFiles.read(checked(file, environment), FILE.toString()))
+                    : Optional.empty())
             .map(String::strip);
     if (text.filter(String::isEmpty).isPresent()) {
       throw new BadInputException(

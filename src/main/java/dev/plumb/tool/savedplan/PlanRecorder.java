@@ -307,10 +307,9 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   /** Returns the tasks that may change a host, and that another check skips or does not reach. */
   synchronized List<String> skippedBy(PlanRecorder other) {
     return results.values().stream()
-        .filter(
-            each ->
-                !other.notSkipped.contains(
-                    List.of(each.reported().host(), each.task().location().place())))
+        .filter(each ->
+            !other.notSkipped.contains(
+                List.of(each.reported().host(), each.task().location().place())))
         .map(each -> taskName(each.reported()))
         .distinct()
         .toList();
@@ -378,12 +377,11 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   /** Returns the tasks whose arguments a reviewer of the plan has not seen. */
   synchronized List<String> undeclared(PlanFile plan) {
     Set<String> names = new TreeSet<>(undeclared);
-    conditionalCalls.forEach(
-        (name, task) -> {
-          if (!plan.declarations().containsKey(name)) {
-            names.add(task);
-          }
-        });
+    conditionalCalls.forEach((name, task) -> {
+      if (!plan.declarations().containsKey(name)) {
+        names.add(task);
+      }
+    });
     return List.copyOf(names);
   }
 }

@@ -90,9 +90,8 @@ public record PlannedRun(
             .filter(PlanRecorder::hasMetAssumption)
             .map(_ -> checks.check(true))
             .filter(check -> check.failures().isEmpty())
-            .map(
-                check ->
-                    Value.object("digests", check.digests(), "declarations", check.declarations()));
+            .map(check ->
+                Value.object("digests", check.digests(), "declarations", check.declarations()));
     Set<String> varying = values.hasRunPrograms() ? checks.varyingTasks(recorder, false) : Set.of();
     if (!varying.isEmpty()) {
       environment.printProblems(

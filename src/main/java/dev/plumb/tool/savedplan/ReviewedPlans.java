@@ -59,9 +59,8 @@ final class ReviewedPlans {
     Stream<String> moved =
         now.results().values().stream()
             .map(PlanRecorder.Result::reported)
-            .filter(
-                each ->
-                    ShownReleases.previews(each) && !open.containsValue(PlanRecorder.name(each)))
+            .filter(each ->
+                ShownReleases.previews(each) && !open.containsValue(PlanRecorder.name(each)))
             .flatMap(releases::others);
     List<String> lacking =
         Stream.concat(open.values().stream(), moved).distinct().sorted().toList();

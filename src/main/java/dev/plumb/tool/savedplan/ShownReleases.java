@@ -30,11 +30,10 @@ final class ShownReleases {
       String name = PlanRecorder.name(row);
       names.add(name);
       releases(row)
-          .forEach(
-              each ->
-                  shown
-                      .computeIfAbsent(List.of(name, each.property()), _ -> new HashSet<>())
-                      .add(each.after()));
+          .forEach(each ->
+              shown
+                  .computeIfAbsent(List.of(name, each.property()), _ -> new HashSet<>())
+                  .add(each.after()));
     }
   }
 
@@ -47,13 +46,12 @@ final class ShownReleases {
   Stream<String> others(TaskResult now) {
     String name = PlanRecorder.name(now);
     return releases(now)
-        .filter(
-            each -> {
-              Set<String> planned = shown.get(List.of(name, each.property()));
-              return planned == null
-                  ? each.property().equals(COMMIT) && names.contains(name)
-                  : !planned.contains(each.after());
-            })
+        .filter(each -> {
+          Set<String> planned = shown.get(List.of(name, each.property()));
+          return planned == null
+              ? each.property().equals(COMMIT) && names.contains(name)
+              : !planned.contains(each.after());
+        })
         .map(each -> "%s: now %s %s".formatted(name, each.property(), each.after()));
   }
 

@@ -28,11 +28,10 @@ final class TimeConditions {
   private final Map<String, Set<String>> templatesByVariable = new HashMap<>();
 
   void add(Map<String, Value> variables) {
-    variables.forEach(
-        (name, value) ->
-            templatesByVariable
-                .computeIfAbsent(name, _ -> new HashSet<>())
-                .addAll(templates(List.of(value))));
+    variables.forEach((name, value) ->
+        templatesByVariable
+            .computeIfAbsent(name, _ -> new HashSet<>())
+            .addAll(templates(List.of(value))));
   }
 
   void add(Play play) {
@@ -78,12 +77,11 @@ final class TimeConditions {
   private static List<String> templates(List<Value> values) {
     List<String> templates = new ArrayList<>();
     for (Value value : values) {
-      value.forEachScalar(
-          scalar -> {
-            if (scalar instanceof Value.Text text && text.template()) {
-              templates.add(text.text());
-            }
-          });
+      value.forEachScalar(scalar -> {
+        if (scalar instanceof Value.Text text && text.template()) {
+          templates.add(text.text());
+        }
+      });
     }
     return templates;
   }

@@ -153,10 +153,9 @@ final class Blame {
         gaps.behind(outage.host(), log, Set.of(Gaps.stem(outage.service())), down)
             .or(() -> lack(outage.host(), log))
             .or(() -> afterDoubt(outage.host()));
-    doubt.ifPresent(
-        why ->
-            report.untestedChange(
-                "%s on %s is down. %s\n%s".formatted(outage.service(), outage.host(), why, log)));
+    doubt.ifPresent(why ->
+        report.untestedChange(
+            "%s on %s is down. %s\n%s".formatted(outage.service(), outage.host(), why, log)));
     return doubt.isEmpty();
   }
 

@@ -90,25 +90,23 @@ final class EditCoverage {
     return users.stream()
         .flatMap(user -> obstacle(user).stream())
         .findFirst()
-        .or(
-            () ->
-                users.stream().anyMatch(user -> user.hasSucceeded)
-                    ? withoutEffect(edit, users)
-                    : isOfConnection(edit) ? Optional.empty() : Optional.of(unused(edit, users)));
+        .or(() ->
+            users.stream().anyMatch(user -> user.hasSucceeded)
+                ? withoutEffect(edit, users)
+                : isOfConnection(edit) ? Optional.empty() : Optional.of(unused(edit, users)));
   }
 
   private Optional<String> obstacle(Trace user) {
     return obstacles.computeIfAbsent(
         user,
         _ ->
-            user.obstacle.or(
-                () ->
-                    user.hasSucceeded
-                        ? Gaps.after(
-                            user,
-                            followers.getOrDefault(user.host, List.of()),
-                            down.getOrDefault(user.host, List.of()))
-                        : Optional.empty()));
+            user.obstacle.or(() ->
+                user.hasSucceeded
+                    ? Gaps.after(
+                        user,
+                        followers.getOrDefault(user.host, List.of()),
+                        down.getOrDefault(user.host, List.of()))
+                    : Optional.empty()));
   }
 
   private Stream<Trace> users(Edit edit) {
@@ -135,9 +133,8 @@ final class EditCoverage {
       // Another file of that name may have taken its place.
       case REMOVED_FILE ->
           all.stream()
-              .filter(
-                  each ->
-                      each.files.stream().anyMatch(file -> file.endsWith(edit.file().baseName())));
+              .filter(each ->
+                  each.files.stream().anyMatch(file -> file.endsWith(edit.file().baseName())));
     };
   }
 
@@ -217,18 +214,13 @@ final class EditCoverage {
   private boolean isCodeOf(Trace trace, Edit edit) {
     return trace
         .task
-        .filter(
-            task ->
-                (edit.file().name().matches("(.*/)?(library|modules)/[^/]+")
-                        && edit.file()
-                            .baseName()
-                            .replaceFirst("\\.\\w+$", "")
-                            .equals(task.module()))
-                    || task.location().role().stream()
-                        .flatMap(role -> role.withParents())
-                        .anyMatch(
-                            role ->
-                                edit.path().startsWith(traces.real(role.folder()).resolve("meta"))))
+        .filter(task ->
+            (edit.file().name().matches("(.*/)?(library|modules)/[^/]+")
+                    && edit.file().baseName().replaceFirst("\\.\\w+$", "").equals(task.module()))
+                || task.location().role().stream()
+                    .flatMap(role -> role.withParents())
+                    .anyMatch(
+                        role -> edit.path().startsWith(traces.real(role.folder()).resolve("meta"))))
         .isPresent();
   }
 
@@ -243,11 +235,10 @@ final class EditCoverage {
     }
     Optional<Trace> loop =
         users.stream()
-            .filter(
-                user ->
-                    user.hasSucceeded
-                        && user.omission.isPresent()
-                        && user.task.flatMap(Task::loop).isPresent())
+            .filter(user ->
+                user.hasSucceeded
+                    && user.omission.isPresent()
+                    && user.task.flatMap(Task::loop).isPresent())
             .findFirst();
     if (loop.isPresent()
         && Set.of(Kind.TASK, Kind.VARIABLE, Kind.INVENTORY_LINE).contains(edit.kind())) {
@@ -285,9 +276,8 @@ final class EditCoverage {
               .flatMap(each -> each.variables.stream())
               .filter(each -> each.name().equals(edit.name()) && each.file().isPresent())
               .findFirst()
-              .map(
-                  other ->
-                      "On the twins, %s overrides it. %s".formatted(other.place(), OTHER_HOSTS))
+              .map(other ->
+                  "On the twins, %s overrides it. %s".formatted(other.place(), OTHER_HOSTS))
               .orElse("No task that has run uses it. " + CONDITION);
       case OTHER_INVENTORY -> "The test has read another inventory. Name this one with -i.";
       case REMOVED_FILE ->

@@ -98,10 +98,9 @@ record Edits(List<Path> inventory, Predicate<Path> isCopied, Predicate<ChangedFi
       return List.of();
     }
     return now.filter(document -> !document.isScalar())
-        .map(
-            after ->
-                YamlEdits.between(
-                    file, file.former().flatMap(Edits::document).orElse(Value.nothing()), after))
+        .map(after ->
+            YamlEdits.between(
+                file, file.former().flatMap(Edits::document).orElse(Value.nothing()), after))
         .orElseGet(() -> whole(Kind.FILE, file));
   }
 

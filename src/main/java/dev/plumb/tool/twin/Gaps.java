@@ -31,14 +31,12 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
     String text = error + "\n" + failed.arguments;
     return source(failed, error)
         .or(() -> behind(failed.host, text, words(failed), down))
-        .or(
-            () ->
-                // A command declares nothing, so any later task of its role may need its work.
-                first(
-                    obstructed(failed.host)
-                        .filter(each -> each.order < failed.order && each.hasUndeclaredReach)
-                        .filter(
-                            each -> each.role().isPresent() && each.role().equals(failed.role()))));
+        .or(() ->
+            // A command declares nothing, so any later task of its role may need its work.
+            first(
+                obstructed(failed.host)
+                    .filter(each -> each.order < failed.order && each.hasUndeclaredReach)
+                    .filter(each -> each.role().isPresent() && each.role().equals(failed.role()))));
   }
 
   /**
@@ -52,21 +50,17 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
         .filter(name -> names(error, withoutPort(name)) || isNewlyNeeded(host, name))
         .findFirst()
         .map(Gaps::blockedSource)
-        .or(
-            () ->
-                down.stream()
-                    .filter(title -> words.contains(stem(title)) || names(error, title))
-                    .findFirst()
-                    .map(title -> downService(title, host)))
-        .or(
-            () ->
-                first(
-                    obstructed(host)
-                        .filter(
-                            each ->
-                                !Collections.disjoint(each.provided, words)
-                                    || each.paths.stream()
-                                        .anyMatch(path -> hasPath(error, path)))));
+        .or(() ->
+            down.stream()
+                .filter(title -> words.contains(stem(title)) || names(error, title))
+                .findFirst()
+                .map(title -> downService(title, host)))
+        .or(() ->
+            first(
+                obstructed(host)
+                    .filter(each ->
+                        !Collections.disjoint(each.provided, words)
+                            || each.paths.stream().anyMatch(path -> hasPath(error, path)))));
   }
 
   /** Returns why a variable of a task may lack its value. */
@@ -76,11 +70,10 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
     return first(
         traces.ended().stream()
             .filter(each -> each.obstacle.isPresent())
-            .filter(
-                each ->
-                    each.task
-                        .filter(task -> !Collections.disjoint(task.variablesSet(), used))
-                        .isPresent()));
+            .filter(each ->
+                each.task
+                    .filter(task -> !Collections.disjoint(task.variablesSet(), used))
+                    .isPresent()));
   }
 
   /**
@@ -99,16 +92,14 @@ record Gaps(Traces traces, Supplier<Set<String>> blocked, Set<String> blockedBef
         .findFirst()
         .map(service -> downService(service.title(), done.host))
         .or(() -> handlers.stream().flatMap(each -> each.obstacle.stream()).findFirst())
-        .or(
-            () ->
-                others.stream()
-                    .filter(
-                        each ->
-                            each.obstacle.isPresent()
-                                && each.order > done.order
-                                && needs(each, done, words))
-                    .flatMap(each -> each.obstacle.stream())
-                    .findFirst());
+        .or(() ->
+            others.stream()
+                .filter(each ->
+                    each.obstacle.isPresent()
+                        && each.order > done.order
+                        && needs(each, done, words))
+                .flatMap(each -> each.obstacle.stream())
+                .findFirst());
   }
 
   private static boolean needs(Trace later, Trace done, Set<String> words) {

@@ -64,11 +64,10 @@ public final class PeerGroups {
       GROUP
           .matcher(text)
           .results()
-          .map(
-              name ->
-                  name.group(1).equals("all")
-                      ? inventory.hosts()
-                      : inventory.groups().getOrDefault(name.group(1), List.of()))
+          .map(name ->
+              name.group(1).equals("all")
+                  ? inventory.hosts()
+                  : inventory.groups().getOrDefault(name.group(1), List.of()))
           .filter(members -> !Collections.disjoint(members, hosts))
           .forEach(found::add);
       WORD.matcher(text).results().forEach(word -> search.follow(word.group()));
@@ -98,11 +97,10 @@ public final class PeerGroups {
     try (Stream<Path> all = Files.walk(folder)) {
       all.limit(MAX_FILES)
           .filter(Files::isRegularFile)
-          .forEach(
-              file ->
-                  files
-                      .computeIfAbsent(String.valueOf(file.getFileName()), _ -> new ArrayList<>())
-                      .add(file));
+          .forEach(file ->
+              files
+                  .computeIfAbsent(String.valueOf(file.getFileName()), _ -> new ArrayList<>())
+                  .add(file));
     } catch (IOException | UncheckedIOException _) {
       // The task that needs such a file reports it.
       return;

@@ -143,11 +143,10 @@ final class Trace {
 
   private static Set<String> changedLines(TaskResult result) {
     return result.differences().stream()
-        .flatMap(
-            change ->
-                change.diff().isEmpty()
-                    ? Stream.of(change.property())
-                    : change.diff().stream().filter(line -> !line.startsWith(" ")))
+        .flatMap(change ->
+            change.diff().isEmpty()
+                ? Stream.of(change.property())
+                : change.diff().stream().filter(line -> !line.startsWith(" ")))
         .map(BaseFaults::steady)
         .collect(Collectors.toSet());
   }
@@ -175,9 +174,8 @@ final class Trace {
     return host.equals(other.host)
         && (!Collections.disjoint(paths, other.paths)
             || other.resources.stream()
-                .anyMatch(
-                    each ->
-                        resources.contains(each) || resources.contains(Resource.all(each.kind()))));
+                .anyMatch(each ->
+                    resources.contains(each) || resources.contains(Resource.all(each.kind()))));
   }
 
   String label() {
@@ -194,10 +192,9 @@ final class Trace {
         && task.stream()
             .flatMap(own -> own.notifies().stream())
             .map(Object::toString)
-            .anyMatch(
-                notification ->
-                    handler.instance.orElseThrow().isCalled(notification, handler.name)
-                        || handler.task.orElseThrow().listen().contains(notification));
+            .anyMatch(notification ->
+                handler.instance.orElseThrow().isCalled(notification, handler.name)
+                    || handler.task.orElseThrow().listen().contains(notification));
   }
 
   Optional<String> role() {

@@ -69,13 +69,12 @@ public record TwinChoice(
           Collections.max(
               open,
               Comparator.<HostName>comparingInt(host -> edits.getOrDefault(host, Set.of()).size())
-                  .thenComparingLong(
-                      host -> {
-                        Set<String> own = groups.getOrDefault(host, Set.of());
-                        return kinds.contains(own)
-                            ? -1
-                            : own.stream().filter(group -> !covered.contains(group)).count();
-                      }));
+                  .thenComparingLong(host -> {
+                    Set<String> own = groups.getOrDefault(host, Set.of());
+                    return kinds.contains(own)
+                        ? -1
+                        : own.stream().filter(group -> !covered.contains(group)).count();
+                  }));
       Set<String> tested = Set.copyOf(edits.getOrDefault(next, Set.of()));
       if (!kinds.add(groups.getOrDefault(next, Set.of())) && !isLimited && tested.isEmpty()) {
         break;
@@ -110,10 +109,9 @@ public record TwinChoice(
   public List<String> realHosts() {
     Stream<String> written =
         inventory.vars().values().stream()
-            .flatMap(
-                vars ->
-                    Stream.of("ansible_host", "ansible_ssh_host")
-                        .flatMap(name -> Stream.ofNullable(vars.get(name))))
+            .flatMap(vars ->
+                Stream.of("ansible_host", "ansible_ssh_host")
+                    .flatMap(name -> Stream.ofNullable(vars.get(name))))
             .map(Object::toString);
     return Stream.of(
             inventory.hosts().stream().map(HostName::value),
@@ -130,10 +128,9 @@ public record TwinChoice(
     groups.forEach(group -> places.add("/group_vars/" + group + "/"));
     roles.getOrDefault(host, Set.of()).forEach(role -> places.add("/roles/" + role + "/"));
     return edited.stream()
-        .filter(
-            file ->
-                places.stream()
-                    .anyMatch(("/" + file.replaceFirst("\\.(ya?ml|json)$", "") + "/")::contains))
+        .filter(file ->
+            places.stream()
+                .anyMatch(("/" + file.replaceFirst("\\.(ya?ml|json)$", "") + "/")::contains))
         .collect(Collectors.toCollection(HashSet::new));
   }
 

@@ -29,28 +29,22 @@ public final class TwinFindings {
   public void examineBase() {
     for (HostName twin : trial.twins().names()) {
       state(twin)
-          .ifPresent(
-              state -> {
-                List<ServiceStatus> down = state.down().orElse(List.of());
-                down.stream()
-                    .filter(service -> service.state() != ServiceStatus.State.STOPPED)
-                    .forEach(
-                        service ->
-                            trial
-                                .base()
-                                .faults()
-                                .add(BaseFaults.Kind.SERVICE, twin, List.of(service.title())));
-                String logs = state.logs(down);
-                trial.base().faults().addLogs(twin, logs);
-                state
-                    .lacks(
-                        logs
-                            + "\n"
-                            + String.join("\n", trial.errors().getOrDefault(twin, Set.of())))
-                    .forEach(
-                        thing ->
-                            trial.base().faults().add(BaseFaults.Kind.LACK, twin, List.of(thing)));
-              });
+          .ifPresent(state -> {
+            List<ServiceStatus> down = state.down().orElse(List.of());
+            down.stream()
+                .filter(service -> service.state() != ServiceStatus.State.STOPPED)
+                .forEach(service ->
+                    trial
+                        .base()
+                        .faults()
+                        .add(BaseFaults.Kind.SERVICE, twin, List.of(service.title())));
+            String logs = state.logs(down);
+            trial.base().faults().addLogs(twin, logs);
+            state
+                .lacks(logs + "\n" + String.join("\n", trial.errors().getOrDefault(twin, Set.of())))
+                .forEach(
+                    thing -> trial.base().faults().add(BaseFaults.Kind.LACK, twin, List.of(thing)));
+          });
     }
   }
 
@@ -72,18 +66,17 @@ public final class TwinFindings {
     for (HostName twin :
         trial.report().isOver() || files.isEmpty() ? List.<HostName>of() : trial.twins().names()) {
       state(twin)
-          .ifPresent(
-              state ->
-                  state
-                      .down()
-                      .ifPresentOrElse(
-                          services -> down.put(twin, services),
-                          () ->
-                              trial
-                                  .report()
-                                  .untestedChange(
-                                      "The services of %s could not be listed, so some may be down."
-                                          .formatted(twin))));
+          .ifPresent(state ->
+              state
+                  .down()
+                  .ifPresentOrElse(
+                      services -> down.put(twin, services),
+                      () ->
+                          trial
+                              .report()
+                              .untestedChange(
+                                  "The services of %s could not be listed, so some may be down."
+                                      .formatted(twin))));
     }
     EditCoverage coverage =
         new EditCoverage(
@@ -95,11 +88,10 @@ public final class TwinFindings {
     Set<String> texts =
         playbooks.stream()
             .flatMap(playbook -> playbook.plays().stream())
-            .flatMap(
-                play ->
-                    Stream.concat(
-                        Stream.of(play.place()),
-                        play.tasks().stream().map(task -> task.location().place())))
+            .flatMap(play ->
+                Stream.concat(
+                    Stream.of(play.place()),
+                    play.tasks().stream().map(task -> task.location().place())))
             .map(place -> place.source().text())
             .collect(Collectors.toSet());
     Edits edits =
@@ -112,11 +104,10 @@ public final class TwinFindings {
     files.stream()
         .flatMap(file -> edits.of(file).stream())
         .filter(edit -> !coverage.isIdle(edit))
-        .forEach(
-            edit ->
-                trial
-                    .report()
-                    .add(edit, trial.report().isOver() ? Optional.empty() : coverage.doubt(edit)));
+        .forEach(edit ->
+            trial
+                .report()
+                .add(edit, trial.report().isOver() ? Optional.empty() : coverage.doubt(edit)));
     nameLacks();
   }
 
@@ -182,13 +173,12 @@ public final class TwinFindings {
                 Map.Entry::getValue,
                 TreeMap::new,
                 Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
-        .forEach(
-            (twin, hosts) ->
-                trial
-                    .report()
-                    .untested(
-                        "These hosts have the address and the facts of %s: %s."
-                            .formatted(twin, listed(hosts))));
+        .forEach((twin, hosts) ->
+            trial
+                .report()
+                .untested(
+                    "These hosts have the address and the facts of %s: %s."
+                        .formatted(twin, listed(hosts))));
     if (!peers.isEmpty()) {
       trial
           .report()

@@ -92,13 +92,12 @@ public final class TwinReport {
    */
   void add(Edit edit, Optional<String> doubt) {
     edits.add(edit.title() + doubt.map(_ -> ": not tested").orElse(""));
-    doubt.ifPresent(
-        why ->
-            warnings.add(
-                Diagnostic.warning(
-                    MarkdownReport.UNTESTED_CHANGE,
-                    Place.NONE,
-                    "T%s is not tested. %s".formatted(edit.title().substring(1), why))));
+    doubt.ifPresent(why ->
+        warnings.add(
+            Diagnostic.warning(
+                MarkdownReport.UNTESTED_CHANGE,
+                Place.NONE,
+                "T%s is not tested. %s".formatted(edit.title().substring(1), why))));
   }
 
   /** Adds a sentence about something that the twins need for a better test. */
@@ -122,17 +121,12 @@ public final class TwinReport {
   public List<String> faults() {
     return Stream.concat(
             rows.stream()
-                .flatMap(
-                    row ->
-                        row.problem().stream()
-                            .map(
-                                problem ->
-                                    "\"%s\" on %s fails. %s: %s"
-                                        .formatted(
-                                            row.label(),
-                                            row.host(),
-                                            problem.summary(),
-                                            problem.detail()))),
+                .flatMap(row ->
+                    row.problem().stream()
+                        .map(problem ->
+                            "\"%s\" on %s fails. %s: %s"
+                                .formatted(
+                                    row.label(), row.host(), problem.summary(), problem.detail()))),
             warnings.stream().map(Diagnostic::detail))
         .map(text -> text.lines().map(String::strip).collect(Collectors.joining(" ")))
         .toList();
@@ -180,9 +174,8 @@ public final class TwinReport {
         .filter(each -> each.result() != ValidationResult.Kind.NOT_VALIDATED)
         .forEach(validations::add);
     plan.warnings().stream()
-        .filter(
-            warning ->
-                !Set.of(ValidationResult.OMISSION, RootCauses.SUMMARY).contains(warning.summary()))
+        .filter(warning ->
+            !Set.of(ValidationResult.OMISSION, RootCauses.SUMMARY).contains(warning.summary()))
         .forEach(warnings::add);
   }
 

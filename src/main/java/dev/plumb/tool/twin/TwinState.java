@@ -57,12 +57,11 @@ record TwinState(Function<Command, Optional<String>> ask) {
     return ask.apply(ServiceCommands.list())
         .map(ServiceList::parse)
         .filter(list -> list.filter(each -> each.unread().contains("systemd")).isEmpty())
-        .map(
-            list ->
-                list.stream()
-                    .flatMap(each -> each.services().values().stream())
-                    .filter(TwinState::isDown)
-                    .toList());
+        .map(list ->
+            list.stream()
+                .flatMap(each -> each.services().values().stream())
+                .filter(TwinState::isDown)
+                .toList());
   }
 
   /** An enabled unit is stopped if it refuses to run in a container. */
@@ -79,9 +78,8 @@ record TwinState(Function<Command, Optional<String>> ask) {
   String logs(List<ServiceStatus> down) {
     return down.stream()
         .filter(service -> service.kind() == ServiceStatus.Kind.UNIT && service.isDead())
-        .map(
-            service ->
-                Command.of("journalctl", "-n", "60", "-o", "cat", "--unit=" + service.name()))
+        .map(service ->
+            Command.of("journalctl", "-n", "60", "-o", "cat", "--unit=" + service.name()))
         .flatMap(log -> ask.apply(log).stream())
         .collect(Collectors.joining("\n"));
   }
@@ -89,15 +87,14 @@ record TwinState(Function<Command, Optional<String>> ask) {
   /** Returns the certificates, interfaces and users that errors name, and that are missing. */
   List<String> lacks(String text) {
     List<String> questions = new ArrayList<>();
-    CANDIDATES.forEach(
-        (kind, pattern) ->
-            pattern
-                .matcher(text)
-                .results()
-                .map((MatchResult found) -> found.group(1))
-                .distinct()
-                .limit(MAX_CANDIDATES)
-                .forEach(name -> questions.addAll(List.of(kind, name))));
+    CANDIDATES.forEach((kind, pattern) ->
+        pattern
+            .matcher(text)
+            .results()
+            .map((MatchResult found) -> found.group(1))
+            .distinct()
+            .limit(MAX_CANDIDATES)
+            .forEach(name -> questions.addAll(List.of(kind, name))));
     return questions.isEmpty()
         ? List.of()
         : ask.apply(Command.shell(MISSING, questions.toArray(String[]::new)))

@@ -42,10 +42,8 @@ public record Twins(Map<HostName, String> addresses, Map<String, String> aliases
     Map<HostName, Set<String>> groups = new HashMap<>();
     inventory
         .groups()
-        .forEach(
-            (name, hosts) ->
-                hosts.forEach(
-                    host -> groups.computeIfAbsent(host, _ -> new TreeSet<>()).add(name)));
+        .forEach((name, hosts) ->
+            hosts.forEach(host -> groups.computeIfAbsent(host, _ -> new TreeSet<>()).add(name)));
     return groups;
   }
 
@@ -95,25 +93,22 @@ public record Twins(Map<HostName, String> addresses, Map<String, String> aliases
     Map<HostName, Map<String, Value>> all = new LinkedHashMap<>();
     inventory
         .vars()
-        .forEach(
-            (host, real) -> {
-              Map<String, Value> vars = new LinkedHashMap<>(real);
-              vars.replaceAll(
-                  (name, value) ->
-                      PASSWORD.matcher(name).matches()
-                          ? Value.text("stand-in-for-a-secret")
-                          : ARGUMENTS.matcher(name).matches() ? Value.text("") : value);
-              Optional.ofNullable(addresses.get(represented.getOrDefault(host, host)))
-                  .map(address -> written(real, address))
-                  .ifPresent(
-                      address -> {
-                        vars.put("ansible_host", address);
-                        vars.replace("ansible_ssh_host", address);
-                        // As a new variable, it would override "connection: local" of a task.
-                        vars.replace("ansible_connection", Value.text("ssh"));
-                      });
-              all.put(host, vars);
-            });
+        .forEach((host, real) -> {
+          Map<String, Value> vars = new LinkedHashMap<>(real);
+          vars.replaceAll((name, value) ->
+              PASSWORD.matcher(name).matches()
+                  ? Value.text("stand-in-for-a-secret")
+                  : ARGUMENTS.matcher(name).matches() ? Value.text("") : value);
+          Optional.ofNullable(addresses.get(represented.getOrDefault(host, host)))
+              .map(address -> written(real, address))
+              .ifPresent(address -> {
+                vars.put("ansible_host", address);
+                vars.replace("ansible_ssh_host", address);
+                // As a new variable, it would override "connection: local" of a task.
+                vars.replace("ansible_connection", Value.text("ssh"));
+              });
+          all.put(host, vars);
+        });
     return new Inventory(inventory.hosts(), inventory.groups(), all);
   }
 

@@ -64,10 +64,9 @@ final class YamlEdits {
 
   static boolean isPlaybook(Value document) {
     return mappings(document)
-        .anyMatch(
-            item ->
-                item.map().keySet().stream()
-                    .anyMatch(key -> key.equals("hosts") || key.endsWith("import_playbook")));
+        .anyMatch(item ->
+            item.map().keySet().stream()
+                .anyMatch(key -> key.equals("hosts") || key.endsWith("import_playbook")));
   }
 
   private static Stream<String> variables(List<Part> parts) {
@@ -88,9 +87,8 @@ final class YamlEdits {
   private void addVariables(Value.Entries variables) {
     variables
         .map()
-        .forEach(
-            (name, value) ->
-                add(Kind.VARIABLE, Set.of(variables.keyPlace(name).line()), name, name, value));
+        .forEach((name, value) ->
+            add(Kind.VARIABLE, Set.of(variables.keyPlace(name).line()), name, name, value));
   }
 
   /**
@@ -98,16 +96,15 @@ final class YamlEdits {
    */
   private void addItems(Value list, List<Object> around) {
     mappings(list)
-        .forEach(
-            item -> {
-              if (item.get("hosts").isPresent()) {
-                addPlay(item);
-              } else if (item.get("block").isPresent()) {
-                addLists(item, OF_BLOCK, List.of(around, without(item, OF_BLOCK)));
-              } else {
-                addTask(item, around);
-              }
-            });
+        .forEach(item -> {
+          if (item.get("hosts").isPresent()) {
+            addPlay(item);
+          } else if (item.get("block").isPresent()) {
+            addLists(item, OF_BLOCK, List.of(around, without(item, OF_BLOCK)));
+          } else {
+            addTask(item, around);
+          }
+        });
   }
 
   private void addLists(Value.Entries item, List<String> keys, List<Object> around) {
@@ -125,17 +122,14 @@ final class YamlEdits {
     add(Kind.PLAY, lines(play), play.get("name").orElse(hosts).toString(), keywords);
     roles.stream()
         .flatMap(YamlEdits::items)
-        .forEach(
-            role ->
-                add(
-                    Kind.INCLUDE,
-                    Set.of(role.place().line()),
-                    target(role),
-                    hosts,
-                    role instanceof Value.Entries entry
-                        ? without(entry, List.of("role"))
-                        : Map.of(),
-                    target(role)));
+        .forEach(role ->
+            add(
+                Kind.INCLUDE,
+                Set.of(role.place().line()),
+                target(role),
+                hosts,
+                role instanceof Value.Entries entry ? without(entry, List.of("role")) : Map.of(),
+                target(role)));
     addLists(play, OF_PLAY, List.of());
   }
 

@@ -41,10 +41,9 @@ final class RepairPolicy {
       return "Repair suspended: task \"%s\" (%s) on %s "
               .formatted(result.task(), result.place(), result.host())
           + outage
-              .map(
-                  down ->
-                      "keeps its drift, because a repair has left %s down on %s. Remove the cause, then run plumb apply."
-                          .formatted(down.service(), down.host()))
+              .map(down ->
+                  "keeps its drift, because a repair has left %s down on %s. Remove the cause, then run plumb apply."
+                      .formatted(down.service(), down.host()))
               .orElse(
                   "has drift again after %d repairs. Find what changes it, then run plumb apply."
                       .formatted(MAX_ATTEMPTS));
@@ -129,9 +128,8 @@ final class RepairPolicy {
 
   List<Suspension> suspended() {
     return suspended.entrySet().stream()
-        .map(
-            each ->
-                new Suspension(each.getValue(), Optional.ofNullable(outages.get(each.getKey()))))
+        .map(each ->
+            new Suspension(each.getValue(), Optional.ofNullable(outages.get(each.getKey()))))
         .toList();
   }
 }

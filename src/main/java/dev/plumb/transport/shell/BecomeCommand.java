@@ -29,7 +29,8 @@ public final class BecomeCommand {
       """
       command -v script >/dev/null || { echo "plumb: must have a tty, but script is missing"; exit 1; };
       export _1="$1" _2="$2" _3="$3" _4="$4" _5="$5" _shell="$SHELL" SHELL=/bin/sh;
-      exec script -qc "$6" /dev/null 3<&0 4>&1 </dev/null >/dev/null"""
+      exec script -qc "$6" /dev/null 3<&0 4>&1 </dev/null >/dev/null\
+      """
           .replace("\n", " ");
 
   private static final String BYPASS_TERMINAL =

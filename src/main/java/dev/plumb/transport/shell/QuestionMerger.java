@@ -94,24 +94,23 @@ final class QuestionMerger {
     }
     List<OpenProcess> processes = new ArrayList<>();
     Map<Command, List<OpenProcess>> open = new HashMap<>();
-    places.forEach(
-        (_, where) -> {
-          Command command = questions.get(where.getFirst());
-          String argument = command.words().getLast();
-          List<OpenProcess> alike =
-              isMergeable(command)
-                  ? open.computeIfAbsent(withoutLast(command), _ -> new ArrayList<>())
-                  : new ArrayList<>();
-          for (OpenProcess process : alike) {
-            if (process.add(argument, where)) {
-              return;
-            }
-          }
-          OpenProcess process = new OpenProcess(command);
-          process.add(argument, where);
-          alike.add(process);
-          processes.add(process);
-        });
+    places.forEach((_, where) -> {
+      Command command = questions.get(where.getFirst());
+      String argument = command.words().getLast();
+      List<OpenProcess> alike =
+          isMergeable(command)
+              ? open.computeIfAbsent(withoutLast(command), _ -> new ArrayList<>())
+              : new ArrayList<>();
+      for (OpenProcess process : alike) {
+        if (process.add(argument, where)) {
+          return;
+        }
+      }
+      OpenProcess process = new OpenProcess(command);
+      process.add(argument, where);
+      alike.add(process);
+      processes.add(process);
+    });
     return processes.stream().map(OpenProcess::merged).toList();
   }
 

@@ -108,10 +108,9 @@ public final class Script {
     }
     boolean writesLarge =
         steps.stream()
-            .anyMatch(
-                step ->
-                    step instanceof Step.Write write
-                        && write.content().size() >= PlacementFunctions.LARGE);
+            .anyMatch(step ->
+                step instanceof Step.Write write
+                    && write.content().size() >= PlacementFunctions.LARGE);
     if (writesLarge) {
       String name = PlacementFunctions.WRITTEN;
       script.text.append(name).append("=$_dir/written; export ").append(name).append('\n');

@@ -57,23 +57,21 @@ final class Subshell {
         new StringBuilder(command.isUninterrupted() ? "( trap '' HUP INT TERM; " : "( ");
     command
         .folder()
-        .ifPresent(
-            folder ->
-                text.append("cd -P -- ").append(ShellQuote.word(folder)).append(" || exit; "));
+        .ifPresent(folder ->
+            text.append("cd -P -- ").append(ShellQuote.word(folder)).append(" || exit; "));
     Map<String, String> oddNames = new TreeMap<>();
     command
         .environment()
-        .forEach(
-            (name, value) -> {
-              if (value.equals(Command.LOCALE_OF_THE_LOGIN.get(name))) {
-                text.append("unset LC_ALL; [ -z \"$_locale\" ] || export LC_ALL=\"$_locale\"; ");
-              } else if (!isIdentifier(name)) {
-                oddNames.put(name, value);
-              } else if (!name.equals(Command.UNSHARED) && !name.equals(Command.CONCURRENT)) {
-                text.append("export ").append(name).append('=').append(ShellQuote.word(value));
-                text.append("; ");
-              }
-            });
+        .forEach((name, value) -> {
+          if (value.equals(Command.LOCALE_OF_THE_LOGIN.get(name))) {
+            text.append("unset LC_ALL; [ -z \"$_locale\" ] || export LC_ALL=\"$_locale\"; ");
+          } else if (!isIdentifier(name)) {
+            oddNames.put(name, value);
+          } else if (!name.equals(Command.UNSHARED) && !name.equals(Command.CONCURRENT)) {
+            text.append("export ").append(name).append('=').append(ShellQuote.word(value));
+            text.append("; ");
+          }
+        });
     // exec runs the program, not a shell builtin of the same name.
     text.append(oddNames.isEmpty() ? "exec " : withOddNames(oddNames));
     text.append(ShellQuote.program(words.getFirst()));

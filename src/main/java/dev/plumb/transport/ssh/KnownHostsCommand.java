@@ -30,11 +30,10 @@ final class KnownHostsCommand {
         new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     process.getOutputStream().close();
     CompletableFuture.delayedExecutor(settings.connectTimeout().toMillis(), TimeUnit.MILLISECONDS)
-        .execute(
-            () -> {
-              process.descendants().forEach(ProcessHandle::destroyForcibly);
-              process.destroyForcibly();
-            });
+        .execute(() -> {
+          process.descendants().forEach(ProcessHandle::destroyForcibly);
+          process.destroyForcibly();
+        });
     byte[] output = process.getInputStream().readAllBytes();
     int status = process.onExit().join().exitValue();
     if (status != 0) {

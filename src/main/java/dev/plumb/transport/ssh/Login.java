@@ -304,11 +304,10 @@ final class Login {
     }
     detail.append(
         unanswered
-            .map(
-                question ->
-                    "\nThe host asked \""
-                        + question
-                        + "\". Run plumb at a terminal, without BatchMode, or log in as a user who needs no answer.")
+            .map(question ->
+                "\nThe host asked \""
+                    + question
+                    + "\". Run plumb at a terminal, without BatchMode, or log in as a user who needs no answer.")
             .orElse(
                 "\nCheck ansible_user and ansible_ssh_private_key_file, and that the public key is in"
                     + " ~/.ssh/authorized_keys of that user."));

@@ -194,15 +194,14 @@ final class SshSettings {
     String socket =
         options
             .first(keyword)
-            .map(
-                agent ->
-                    switch (agent.value()) {
-                      case "none" -> "";
-                      case "SSH_AUTH_SOCK" -> fromEnvironment;
-                      case String name when name.startsWith("$") && !name.startsWith("${") ->
-                          control.variables().getOrDefault(name.substring(1), "");
-                      default -> expanded(agent, agent.value());
-                    })
+            .map(agent ->
+                switch (agent.value()) {
+                  case "none" -> "";
+                  case "SSH_AUTH_SOCK" -> fromEnvironment;
+                  case String name when name.startsWith("$") && !name.startsWith("${") ->
+                      control.variables().getOrDefault(name.substring(1), "");
+                  default -> expanded(agent, agent.value());
+                })
             .orElse(fromEnvironment);
     return socket.isEmpty() ? Optional.empty() : Optional.of(path(socket));
   }
@@ -237,19 +236,16 @@ final class SshSettings {
     return target
         .login()
         .hostKeys()
-        .or(
-            () ->
-                options
-                    .first("stricthostkeychecking")
-                    .map(
-                        mode ->
-                            switch (mode.value().toLowerCase(Locale.ROOT)) {
-                              case "yes", "true", "ask" -> LoginOptions.HostKeys.STRICT;
-                              case "accept-new" -> LoginOptions.HostKeys.ACCEPT_NEW;
-                              case "no", "false", "off" -> LoginOptions.HostKeys.OFF;
-                              default ->
-                                  throw SshOptions.invalid(mode, "yes, ask, accept-new or no");
-                            }))
+        .or(() ->
+            options
+                .first("stricthostkeychecking")
+                .map(mode ->
+                    switch (mode.value().toLowerCase(Locale.ROOT)) {
+                      case "yes", "true", "ask" -> LoginOptions.HostKeys.STRICT;
+                      case "accept-new" -> LoginOptions.HostKeys.ACCEPT_NEW;
+                      case "no", "false", "off" -> LoginOptions.HostKeys.OFF;
+                      default -> throw SshOptions.invalid(mode, "yes, ask, accept-new or no");
+                    }))
         .orElse(LoginOptions.HostKeys.STRICT);
   }
 
@@ -294,15 +290,14 @@ final class SshSettings {
     return options
         .first("proxycommand")
         .filter(command -> !command.value().equalsIgnoreCase("none"))
-        .map(
-            command -> {
-              String names = address() + destination + user();
-              if (!SshTokens.isSafeInShell(names)) {
-                throw SshOptions.invalid(
-                    command, "a command for names without special characters of the shell");
-              }
-              return config.expandLine(command, command.value(), destination, options);
-            });
+        .map(command -> {
+          String names = address() + destination + user();
+          if (!SshTokens.isSafeInShell(names)) {
+            throw SshOptions.invalid(
+                command, "a command for names without special characters of the shell");
+          }
+          return config.expandLine(command, command.value(), destination, options);
+        });
   }
 
   /**

@@ -34,25 +34,24 @@ final class SshSocketFactory extends SocketFactory {
       Consumer<Socket> onCreate,
       UnaryOperator<InputStream> input,
       UnaryOperator<OutputStream> output) {
-    return new SshSocketFactory(
-        () -> {
-          Socket socket =
-              new Socket() {
-                @Override
-                public InputStream getInputStream() throws IOException {
-                  return input.apply(super.getInputStream());
-                }
+    return new SshSocketFactory(() -> {
+      Socket socket =
+          new Socket() {
+            @Override
+            public InputStream getInputStream() throws IOException {
+              return input.apply(super.getInputStream());
+            }
 
-                @Override
-                public OutputStream getOutputStream() throws IOException {
-                  return output.apply(super.getOutputStream());
-                }
-              };
-          socket.setTcpNoDelay(true);
-          socket.setKeepAlive(true);
-          onCreate.accept(socket);
-          return socket;
-        });
+            @Override
+            public OutputStream getOutputStream() throws IOException {
+              return output.apply(super.getOutputStream());
+            }
+          };
+      socket.setTcpNoDelay(true);
+      socket.setKeepAlive(true);
+      onCreate.accept(socket);
+      return socket;
+    });
   }
 
   @Override

@@ -191,17 +191,14 @@ crl_distribution_points: [{full_name: ['URI:http://ca/web.crl'], reasons: [ca_co
             DerivedFile.Comparison.DIFFERENT,
             "subject_ordered: [{O: b}, {CN: a}], subject_alt_name: ['DNS:a', 'DNS:b']}",
             DerivedFile.Comparison.DIFFERENT)
-        .forEach(
-            (rest, expected) ->
-                assertThat(
-                        LocalModuleRunner.probe(
-                                request,
-                                ModuleHarness.of(request.module())
-                                    .inAnsibleContent()
-                                    .read(task + rest))
-                            .content())
-                    .as(rest)
-                    .isEqualTo(expected));
+        .forEach((rest, expected) ->
+            assertThat(
+                    LocalModuleRunner.probe(
+                            request,
+                            ModuleHarness.of(request.module()).inAnsibleContent().read(task + rest))
+                        .content())
+                .as(rest)
+                .isEqualTo(expected));
   }
 
   @Test

@@ -48,17 +48,17 @@ class DiskModulesTest {
         .plan("{path: none, src: /dev/a, state: absent}", found)
         .needs(
             """
-        line in /etc/fstab: another one -> absent
-          write /etc/fstab
-            |/dev/b none swap sw 0 0
-        """);
+            line in /etc/fstab: another one -> absent
+              write /etc/fstab
+                |/dev/b none swap sw 0 0
+            """);
     mount
         .plan("{path: none, fstype: swap, state: absent}", found)
         .needs(
             """
-        line in /etc/fstab: another one -> absent
-          write /etc/fstab (empty)
-        """);
+            line in /etc/fstab: another one -> absent
+              write /etc/fstab (empty)
+            """);
   }
 
   @Test
@@ -89,9 +89,9 @@ class DiskModulesTest {
         .plan(DATA + "mounted}", found(LINE, Mounted.Source.OTHER, "/dev/vdc x ext4 rw"))
         .needs(
             """
-        source: /dev/vdc -> /dev/vdb
-          run mount /srv/my data
-        """);
+            source: /dev/vdc -> /dev/vdb
+              run mount /srv/my data
+            """);
   }
 
   @Test
@@ -100,9 +100,9 @@ class DiskModulesTest {
         .plan(DATA + "mounted, opts: noexec}", found(LINE.replace("defaults", "noexec"), true))
         .needs(
             """
-        mount options: without noexec -> new
-          run mount /srv/my data
-        """);
+            mount options: without noexec -> new
+              run mount /srv/my data
+            """);
   }
 
   @ParameterizedTest

@@ -207,10 +207,9 @@ class SetupModuleTest {
             "lxc",
             "none",
             "NA")
-        .forEach(
-            (detected, name) ->
-                assertThat(facts("{}", HOST.replace("systemd-nspawn", detected)))
-                    .containsEntry("ansible_virtualization_type", Value.text(name)));
+        .forEach((detected, name) ->
+            assertThat(facts("{}", HOST.replace("systemd-nspawn", detected)))
+                .containsEntry("ansible_virtualization_type", Value.text(name)));
     assertThat(facts("{}", HOST.replace("systemd-nspawn", "none\n\036hypervisors\nkvm")))
         .containsEntry("ansible_virtualization_type", Value.text("kvm"))
         .containsEntry("ansible_virtualization_role", Value.text("host"));
@@ -254,17 +253,17 @@ class SetupModuleTest {
             ((Value.Entries)
                     TestValues.yaml(
                         """
-        ansible_user_dir: /home/deploy
-        ansible_user_shell: /bin/zsh
-        ansible_processor_count: 2
-        ansible_processor_cores: 1
-        ansible_system_vendor: QEMU
-        ansible_product_name: NA
-        ansible_uptime_seconds: 81
-        ansible_distribution_file_variety: Debian
-        ansible_proc_cmdline: {ro: true, console: [tty0, ttyS0]}
-        ansible_dns: {nameservers: [192.0.2.53], search: [a.example, b.example], options: {ndots: '2', rotate: true}}
-        """))
+                        ansible_user_dir: /home/deploy
+                        ansible_user_shell: /bin/zsh
+                        ansible_processor_count: 2
+                        ansible_processor_cores: 1
+                        ansible_system_vendor: QEMU
+                        ansible_product_name: NA
+                        ansible_uptime_seconds: 81
+                        ansible_distribution_file_variety: Debian
+                        ansible_proc_cmdline: {ro: true, console: [tty0, ttyS0]}
+                        ansible_dns: {nameservers: [192.0.2.53], search: [a.example, b.example], options: {ndots: '2', rotate: true}}
+                        """))
                 .map());
     assertThat(facts.get("ansible_default_ipv6"))
         .asString()

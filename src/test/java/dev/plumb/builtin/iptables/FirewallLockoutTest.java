@@ -136,26 +136,26 @@ class FirewallLockoutTest {
   @CsvSource(
       textBlock =
           """
-      -s 192.0.2.1/32,                           always
-      -s 192.0.2.8/32,                           never
-      -d 192.0.2.8/32,                           always
-      ! -d 192.0.2.8/32,                         never
-      -m iprange --src-range 192.0.2.0-192.0.2.1, always
-      -m iprange --dst-range 192.0.2.8-192.0.2.9, always
-      -m iprange --dst-range 192.0.2.1-192.0.2.7, never
-      -i eth,                                    never
-      -f,                                        never
-      -p tcp -m tcp --dport 23:80,               never
-      -p tcp -m tcp --sport 1025:65535,          maybe
-      -p tcp -m tcp --sport 1024:65534,          maybe
-      -p tcp -m tcp --sport 1024,                maybe
-      -m conntrack --ctstate NEW,                maybe
-      -m conntrack --ctstate ESTABLISHED,        maybe
-      -m conntrack --ctstate INVALID,            never
-      -m limit --limit 3/min,                    maybe
-      -m set --match-set admins src,             maybe
-      -m set ! --match-set admins src,           maybe
-      """)
+          -s 192.0.2.1/32,                           always
+          -s 192.0.2.8/32,                           never
+          -d 192.0.2.8/32,                           always
+          ! -d 192.0.2.8/32,                         never
+          -m iprange --src-range 192.0.2.0-192.0.2.1, always
+          -m iprange --dst-range 192.0.2.8-192.0.2.9, always
+          -m iprange --dst-range 192.0.2.1-192.0.2.7, never
+          -i eth,                                    never
+          -f,                                        never
+          -p tcp -m tcp --dport 23:80,               never
+          -p tcp -m tcp --sport 1025:65535,          maybe
+          -p tcp -m tcp --sport 1024:65534,          maybe
+          -p tcp -m tcp --sport 1024,                maybe
+          -m conntrack --ctstate NEW,                maybe
+          -m conntrack --ctstate ESTABLISHED,        maybe
+          -m conntrack --ctstate INVALID,            never
+          -m limit --limit 3/min,                    maybe
+          -m set --match-set admins src,             maybe
+          -m set ! --match-set admins src,           maybe
+          """)
   void trustsOnlyACertainAcceptAndFearsEachPossibleDrop(String condition, String matches) {
     String chains = ":X -|:Y -|-A INPUT " + condition;
 

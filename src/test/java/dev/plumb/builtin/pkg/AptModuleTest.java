@@ -280,7 +280,8 @@ class AptModuleTest {
               etcd: half-configured -> installed
                 run %1$sinstall -- etcd
               dpkg: interrupted -> finished
-                run %1$s--fix-broken --no-remove install"""
+                run %1$s--fix-broken --no-remove install\
+              """
                   .formatted(APT));
     }
 

@@ -180,7 +180,8 @@ class PackageModuleTest {
         "dnf",
         """
         for a; do [ "$a" != -- ] || { echo 'Unknown argument "--" for command' >&2; exit 2; }; done
-        echo vim""");
+        echo vim\
+        """);
     Command question =
         packages.module().probe(packages.read("name: ['vi*', vim-9.0]")).questions().getFirst();
 

@@ -241,22 +241,21 @@ class RepositoryModulesTest {
     String rest = "X-Repolib-Name: x\nSuites: s/\nTypes: deb\nURIs: http://a\n";
 
     Map.of("include: [a, b]", "Include: a b\n", "exclude: c", "Exclude: c\n")
-        .forEach(
-            (argument, field) -> {
-              String text = field + rest;
-              deb822
-                  .plan(task.formatted(argument), new Deb822RepositoryModule.State("", "", false))
-                  .needs(
-                      """
-                      repository: absent -> present
-                        write /etc/apt/sources.list.d/x.sources
-                          |%s
-                      """
-                          .formatted(text.strip().replace("\n", "\n    |")));
-              deb822
-                  .plan(task.formatted(argument), new Deb822RepositoryModule.State(text, "", false))
-                  .isInSync();
-            });
+        .forEach((argument, field) -> {
+          String text = field + rest;
+          deb822
+              .plan(task.formatted(argument), new Deb822RepositoryModule.State("", "", false))
+              .needs(
+                  """
+                  repository: absent -> present
+                    write /etc/apt/sources.list.d/x.sources
+                      |%s
+                  """
+                      .formatted(text.strip().replace("\n", "\n    |")));
+          deb822
+              .plan(task.formatted(argument), new Deb822RepositoryModule.State(text, "", false))
+              .isInSync();
+        });
   }
 
   @Test

@@ -12,10 +12,10 @@ class SnapModuleTest {
       new SnapModule.Found(
           SnapModule.parse(
               """
-      Name   Version  Rev    Tracking       Publisher   Notes
-      lxd    5.21.3   33110  5.21/stable    canonical✓  -
-      hello  2.10     42     latest/stable  canonical✓  disabled
-      """),
+              Name   Version  Rev    Tracking       Publisher   Notes
+              lxd    5.21.3   33110  5.21/stable    canonical✓  -
+              hello  2.10     42     latest/stable  canonical✓  disabled
+              """),
           Set.of());
 
   private final ModuleHarness<SnapModule.Spec, SnapModule.Found> snap =
@@ -32,12 +32,12 @@ class SnapModuleTest {
     snap.plan("{name: [go, hello], classic: true, state: enabled, options: ['hello:a.b=1']}", HOST)
         .needs(
             """
-        go: absent -> installed
-          run snap install --classic go
-        hello: disabled -> enabled
-          run snap enable hello
-        hello:a.b: another value -> as declared
-          run snap set hello a.b=1
-        """);
+            go: absent -> installed
+              run snap install --classic go
+            hello: disabled -> enabled
+              run snap enable hello
+            hello:a.b: another value -> as declared
+              run snap set hello a.b=1
+            """);
   }
 }

@@ -92,7 +92,8 @@ class SupervisorctlModuleTest {
         .withDetail(
             """
             supervisord has no program "new". A task before this one can add it, when its configuration describes it:
-                supervisorctl: name=new state=present""");
+                supervisorctl: name=new state=present\
+            """);
   }
 
   @Test

@@ -92,16 +92,15 @@ class XmlModuleTest {
             "xpath: /a", "<c/> <d/><b/>",
             "xpath: /a/d, insertbefore: true", "<c/> <b/><d/>",
             "xpath: /a/c, insertafter: true", "<c/> <b/><d/>")
-        .forEach(
-            (where, children) -> {
-              String args = "add_children: [b], " + where;
-              XmlModule.Spec text = xml.read("{xmlstring: '<a><c/> <d/></a>', %s}".formatted(args));
+        .forEach((where, children) -> {
+          String args = "add_children: [b], " + where;
+          XmlModule.Spec text = xml.read("{xmlstring: '<a><c/> <d/></a>', %s}".formatted(args));
 
-              assertThat(xml.plan("{path: /f, " + args + "}", file("<a><c/> <d/></a>")).plan())
-                  .isInstanceOf(Plan.Action.class);
-              assertThat(xml.module().result(text, file("<a><c/> <d/></a>"), List.of()))
-                  .hasToString("{xmlstring=%s<a>%s</a>}".formatted(DECLARATION, children));
-            });
+          assertThat(xml.plan("{path: /f, " + args + "}", file("<a><c/> <d/></a>")).plan())
+              .isInstanceOf(Plan.Action.class);
+          assertThat(xml.module().result(text, file("<a><c/> <d/></a>"), List.of()))
+              .hasToString("{xmlstring=%s<a>%s</a>}".formatted(DECLARATION, children));
+        });
   }
 
   @Test
@@ -128,7 +127,8 @@ class XmlModuleTest {
               <!-- é --><b>new</b>
               <c/>  <d>&e; &amp; <![CDATA[<]]></d>
             </a>
-            <?end?>""");
+            <?end?>\
+            """);
     assertThat(edited("xpath: /a/b, value: old", before)).isEqualTo(before);
   }
 

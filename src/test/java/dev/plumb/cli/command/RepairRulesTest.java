@@ -36,15 +36,15 @@ class RepairRulesTest {
       quoteCharacter = '`',
       textBlock =
           """
-  {file: {path: @, state: "${item}"}, loop: [directory]} | {file: {path: @, state: "${item}"}, loop: [absent]}
-  {copy: {dest: @/in/, src: site.yml}} | {file: {path: @, state: absent}}
-  {copy: {dest: @, content: a}} | {lineinfile: {path: @, line: b}}
-  {lineinfile: {path: @, line: a, create: true}} | {replace: {path: @, regexp: a, replace: b}}
-  {lineinfile: {path: @, line: a, create: true}} | {lineinfile: {path: @, regexp: ^a, line: b}}
-  {copy: {dest: @, content: a, mode: "0644"}} | {file: {path: @, mode: "0600"}}
-  {blockinfile: {path: @, block: a, create: true}} | {blockinfile: {path: @, state: absent}}
-  {ini_file: {path: @, section: s, option: o, value: a}} | {ini_file: {path: @, section: s, state: absent}}
-  """)
+          {file: {path: @, state: "${item}"}, loop: [directory]} | {file: {path: @, state: "${item}"}, loop: [absent]}
+          {copy: {dest: @/in/, src: site.yml}} | {file: {path: @, state: absent}}
+          {copy: {dest: @, content: a}} | {lineinfile: {path: @, line: b}}
+          {lineinfile: {path: @, line: a, create: true}} | {replace: {path: @, regexp: a, replace: b}}
+          {lineinfile: {path: @, line: a, create: true}} | {lineinfile: {path: @, regexp: ^a, line: b}}
+          {copy: {dest: @, content: a, mode: "0644"}} | {file: {path: @, mode: "0600"}}
+          {blockinfile: {path: @, block: a, create: true}} | {blockinfile: {path: @, state: absent}}
+          {ini_file: {path: @, section: s, option: o, value: a}} | {ini_file: {path: @, section: s, state: absent}}
+          """)
   void leavesWhatAColleagueApplied(String older, String newer) throws Exception {
     apply(ours, older);
     apply(theirs, newer);

@@ -45,16 +45,16 @@ class UntilInChecksTest {
       quoteCharacter = '`',
       textBlock =
           """
-  -v        | slurp: {src: @/version}, until: 'b64decode(r.content) == "1.4"'      | Condition not met
-  --ansible | slurp: {src: @/version}, until: 'r.content == "MS40"'                | Condition not met
-  -v        | stat: {path: @/none}, until: r.stat.exists                           | Condition not met
-  -v        | stat: {path: '@/${item}'}, loop: [version, none], until: r.stat.exists | Condition not met
-  -v        | command: cat @/version, QUERY, until: 'r.stdout == "1.4"'            | Condition not met
-  --ansible | command: cat @/version, changed_when: false, until: 'r.stdout == "1.4"' | Condition not met
-  -v        | file: {path: @/version, state: file}, until: r.changed               | Condition not met
-  -v        | stat: {path: @/version}, until: r.stat.absent_key                    | absent_key
-  --ansible | stat: {path: @/version}, until: r.stat.absent_key.more               | absent_key
-  """)
+          -v        | slurp: {src: @/version}, until: 'b64decode(r.content) == "1.4"'      | Condition not met
+          --ansible | slurp: {src: @/version}, until: 'r.content == "MS40"'                | Condition not met
+          -v        | stat: {path: @/none}, until: r.stat.exists                           | Condition not met
+          -v        | stat: {path: '@/${item}'}, loop: [version, none], until: r.stat.exists | Condition not met
+          -v        | command: cat @/version, QUERY, until: 'r.stdout == "1.4"'            | Condition not met
+          --ansible | command: cat @/version, changed_when: false, until: 'r.stdout == "1.4"' | Condition not met
+          -v        | file: {path: @/version, state: file}, until: r.changed               | Condition not met
+          -v        | stat: {path: @/version}, until: r.stat.absent_key                    | absent_key
+          --ansible | stat: {path: @/version}, until: r.stat.absent_key.more               | absent_key
+          """)
   void failsAsTheApplyDoes(String option, String task, String error) throws IOException {
     declare("{" + task + ", register: r, retries: 1, delay: 0}");
 

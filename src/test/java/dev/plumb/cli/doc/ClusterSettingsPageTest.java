@@ -61,14 +61,13 @@ class ClusterSettingsPageTest {
   @Test
   void namesTheKeysOfEachDefaultMapping() throws IOException {
     defaults()
-        .forEach(
-            (name, value) -> {
-              if (value instanceof Value.Entries mapping) {
-                assertThat(Objects.requireNonNull(SETTINGS.get(name)).defaultKeys())
-                    .as(name)
-                    .containsExactlyElementsOf(mapping.map().keySet());
-              }
-            });
+        .forEach((name, value) -> {
+          if (value instanceof Value.Entries mapping) {
+            assertThat(Objects.requireNonNull(SETTINGS.get(name)).defaultKeys())
+                .as(name)
+                .containsExactlyElementsOf(mapping.map().keySet());
+          }
+        });
   }
 
   @Test

@@ -26,17 +26,14 @@ final class KeywordPage {
                 .formatted(ANY_LEVEL));
     keywords.stream()
         .sorted(Comparator.comparing(Keyword::name))
-        .forEach(
-            keyword ->
-                page.append(
-                    "| `%s` | %s | %s | %s |\n"
-                        .formatted(
-                            keyword.name(),
-                            keyword.contextNames().replace(ANY_LEVEL, "any level"),
-                            cell(keyword.doc()),
-                            keyword.example().isEmpty()
-                                ? ""
-                                : "`" + cell(keyword.example()) + "`")));
+        .forEach(keyword ->
+            page.append(
+                "| `%s` | %s | %s | %s |\n"
+                    .formatted(
+                        keyword.name(),
+                        keyword.contextNames().replace(ANY_LEVEL, "any level"),
+                        cell(keyword.doc()),
+                        keyword.example().isEmpty() ? "" : "`" + cell(keyword.example()) + "`")));
     return page.toString();
   }
 

@@ -21,17 +21,16 @@ final class ModulePage {
     }
     if (!args.isEmpty()) {
       page.append("\n| argument | takes | default | |\n| --- | --- | --- | --- |\n");
-      args.forEach(
-          arg ->
-              page.append(
-                  "| `%s` | %s | %s | %s |\n"
-                      .formatted(
-                          String.join("`, `", arg.names()),
-                          cell(arg.typeDescription()),
-                          arg.required()
-                              ? "required"
-                              : arg.defaultValue().map(value -> "`" + value + "`").orElse(""),
-                          cell(arg.doc()))));
+      args.forEach(arg ->
+          page.append(
+              "| `%s` | %s | %s | %s |\n"
+                  .formatted(
+                      String.join("`, `", arg.names()),
+                      cell(arg.typeDescription()),
+                      arg.required()
+                          ? "required"
+                          : arg.defaultValue().map(value -> "`" + value + "`").orElse(""),
+                      cell(arg.doc()))));
     }
     ModuleManual manual = ModuleManual.of(module.name());
     list("Notes", manual.notes(), page);
@@ -39,9 +38,8 @@ final class ModulePage {
       page.append("\n## Returned keys\n\n| key | |\n| --- | --- |\n");
       manual
           .returns()
-          .forEach(
-              (keys, doc) ->
-                  page.append("| %s | %s |\n".formatted(ModuleManual.code(keys), cell(doc))));
+          .forEach((keys, doc) ->
+              page.append("| %s | %s |\n".formatted(ModuleManual.code(keys), cell(doc))));
     }
     list("Differences from Ansible", manual.allDifferences(), page);
     return page.append("\n## Examples\n\n```yaml\n")
@@ -53,10 +51,9 @@ final class ModulePage {
   /** Returns the page that lists all modules. */
   static String index(List<PlumbModule<?, ?>> modules) {
     StringBuilder page = new StringBuilder("# Modules\n\n| module | |\n| --- | --- |\n");
-    modules.forEach(
-        module ->
-            page.append(
-                "| [%s](%1$s.md) | %s |\n".formatted(module.name(), cell(module.info().doc()))));
+    modules.forEach(module ->
+        page.append(
+            "| [%s](%1$s.md) | %s |\n".formatted(module.name(), cell(module.info().doc()))));
     return page.toString();
   }
 

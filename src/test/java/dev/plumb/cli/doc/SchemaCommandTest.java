@@ -174,13 +174,12 @@ class SchemaCommandTest {
     Value others = rules.getOrDefault("additionalProperties", Value.bool(true));
     boolean closed = Value.bool(false).equals(rules.get("additionalProperties"));
     return entries.map().entrySet().stream()
-        .allMatch(
-            entry ->
-                properties
-                    .get(entry.getKey())
-                    .or(() -> Optional.of(others).filter(Value.Entries.class::isInstance))
-                    .map(rule -> fits(entry.getValue(), (Value.Entries) rule, root))
-                    .orElse(!closed));
+        .allMatch(entry ->
+            properties
+                .get(entry.getKey())
+                .or(() -> Optional.of(others).filter(Value.Entries.class::isInstance))
+                .map(rule -> fits(entry.getValue(), (Value.Entries) rule, root))
+                .orElse(!closed));
   }
 
   private static boolean hasType(Value value, Value types) {

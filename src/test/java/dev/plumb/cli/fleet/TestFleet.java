@@ -171,12 +171,11 @@ final class TestFleet {
             Wiring.relayedConnections(environment(new ByteArrayOutputStream())),
             _ -> {});
     Thread thread = Thread.ofPlatform().start(() -> worker.run(runner));
-    open.add(
-        () -> {
-          worker.stop();
-          thread.join();
-          worker.close();
-        });
+    open.add(() -> {
+      worker.stop();
+      thread.join();
+      worker.close();
+    });
     return thread;
   }
 

@@ -36,15 +36,14 @@ class CheckPredictionsTest {
       Files.writeString(folder.resolve("site.yml"), playbook);
       Map<String, String> predicted = InProcess.taskStatuses(folder, "check");
       Map<String, String> applied = InProcess.taskStatuses(folder, "apply");
-      applied.forEach(
-          (task, status) -> {
-            String said = predicted.getOrDefault(task, "not run");
-            if (status.equals("changed")
-                ? !said.matches("changed|unknown")
-                : status.equals("ok") && said.equals("changed")) {
-              wrong.add(said + " but " + status + ": " + task + " of " + playbook);
-            }
-          });
+      applied.forEach((task, status) -> {
+        String said = predicted.getOrDefault(task, "not run");
+        if (status.equals("changed")
+            ? !said.matches("changed|unknown")
+            : status.equals("ok") && said.equals("changed")) {
+          wrong.add(said + " but " + status + ": " + task + " of " + playbook);
+        }
+      });
     }
     assertThat(wrong).isEmpty();
   }

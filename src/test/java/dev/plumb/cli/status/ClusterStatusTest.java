@@ -39,19 +39,20 @@ class ClusterStatusTest {
     assertThat(String.join("\n", StatusText.of(status.json())))
         .isEqualTo(
             """
-        host  state  docker  swarm   free disk
-        a     up     ok      leader  2.0 GiB
-        b     up     ok      worker  -
+            host  state  docker  swarm   free disk
+            a     up     ok      leader  2.0 GiB
+            b     up     ok      worker  -
 
-        Notebook      runs on b
-                      https://a:8888
-        Files         a: copy of 12 s ago
-                      b: live; snapshot of 5 min ago
-        Set aside     x
-        Last backup   3 days ago, /new
-        Members       swarm: a, b
-        Certificates  proxy: until 1970-02-01
-        Problems      none""");
+            Notebook      runs on b
+                          https://a:8888
+            Files         a: copy of 12 s ago
+                          b: live; snapshot of 5 min ago
+            Set aside     x
+            Last backup   3 days ago, /new
+            Members       swarm: a, b
+            Certificates  proxy: until 1970-02-01
+            Problems      none\
+            """);
   }
 
   @Test

@@ -45,14 +45,14 @@ class DependenciesTest {
   @CsvSource(
       textBlock =
           """
-      /srv/a/b/c,          /srv/a/b /srv/a
-      /srv/link>a,         /srv/a
-      running:a.service,   ~a.service enabled:a.service ~a.service.d/b.conf
-      enabled:a@1.service, ~a@.service
-      running:a.timer,     ~a.timer ~a.service
-      ~a.socket,           ~a.service running:a.service
-      ~a.path,             ~a.service
-      """)
+          /srv/a/b/c,          /srv/a/b /srv/a
+          /srv/link>a,         /srv/a
+          running:a.service,   ~a.service enabled:a.service ~a.service.d/b.conf
+          enabled:a@1.service, ~a@.service
+          running:a.timer,     ~a.timer ~a.service
+          ~a.socket,           ~a.service running:a.service
+          ~a.path,             ~a.service
+          """)
   void keepsWhatARemainingThingNeeds(String kept, String needed) {
     Stream<Candidate> others =
         Stream.of((needed + " /srv/other").split(" ")).map(DependenciesTest::leftover);
@@ -79,12 +79,12 @@ class DependenciesTest {
   @CsvSource(
       textBlock =
           """
-      /etc/crontab:/srv/a/b, /srv/ab /srv/a/c
-      /etc/crontab:/srv/a/,  /srv/ab
-      /etc/crontab:/srv/a/x, /srv/ab /srv/a/c /srv/a/b
-      /srv/ab:/srv/a,        /srv/ab /srv/a/c /srv/a/b /srv/a
-      /etc/crontab:/srv/ab /srv/ab:/srv/a/b, /srv/a/c
-      """)
+          /etc/crontab:/srv/a/b, /srv/ab /srv/a/c
+          /etc/crontab:/srv/a/,  /srv/ab
+          /etc/crontab:/srv/a/x, /srv/ab /srv/a/c /srv/a/b
+          /srv/ab:/srv/a,        /srv/ab /srv/a/c /srv/a/b /srv/a
+          /etc/crontab:/srv/ab /srv/ab:/srv/a/b, /srv/a/c
+          """)
   void keepsWhatARemainingFileNames(String found, String expected) {
     Set<String> paths = Set.of("/srv/a", "/srv/a/b", "/srv/a/c", "/srv/ab");
     List<Candidate> all = new ArrayList<>(paths.stream().map(DependenciesTest::leftover).toList());

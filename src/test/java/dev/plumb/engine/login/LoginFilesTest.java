@@ -95,16 +95,16 @@ class LoginFilesTest {
   @CsvSource(
       textBlock =
           """
-      # from, to,       same,  keeps the account, new password, locked
-      bob,    eve,      true,  true,  false, false
-      rule,   other,    false, true,  false, false
-      /sh,    /false,   false, false, false, false
-      admins, users,    false, false, false, false
-      old,    new,      false, true,  true,  false
-      $6,     !$6,      false, true,  false, true
-      old:5,  new:0,    false, true,  false, true
-      old:5:::::, new:5:::::1, false, true, false, false
-      """)
+          # from, to,       same,  keeps the account, new password, locked
+          bob,    eve,      true,  true,  false, false
+          rule,   other,    false, true,  false, false
+          /sh,    /false,   false, false, false, false
+          admins, users,    false, false, false, false
+          old,    new,      false, true,  true,  false
+          $6,     !$6,      false, true,  false, true
+          old:5,  new:0,    false, true,  false, true
+          old:5:::::, new:5:::::1, false, true, false, false
+          """)
   void comparesTwoCopies(
       String from, String to, boolean same, boolean keeps, boolean hasNew, boolean locks) {
     String text =

@@ -56,9 +56,8 @@ class FoldedStepsTest {
             List.of(call(first), call(second, MARKER)),
             List.of(call(first, MARKER), call(second, Step.run("mark", "b"))),
             List.of(call(first), call(edit("/a", "other", "2"))))
-        .forEach(
-            calls ->
-                assertThat(new FoldedSteps(calls).steps())
-                    .isEqualTo(calls.stream().flatMap(call -> call.all().stream()).toList()));
+        .forEach(calls ->
+            assertThat(new FoldedSteps(calls).steps())
+                .isEqualTo(calls.stream().flatMap(call -> call.all().stream()).toList()));
   }
 }

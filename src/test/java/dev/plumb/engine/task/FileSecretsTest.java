@@ -55,12 +55,12 @@ class FileSecretsTest {
   @CsvSource(
       textBlock =
           """
-      true,  shadow gshadow shadow- .htpasswd htpasswd.site htdigest .pgpass .netrc a/passwd
-      true,  pass db_password passphrases db.pw secret Secrets token tokens credentials .erlang.cookie
-      true,  apikey privatekey secretkey keyfile wifi.psk tls.key host_key secrets/db
-      true,  token.txt token.env token.yml token.yaml token.json token.ini token.toml token.properties token.bak
-      false, passwd pam.d/passwd cron.d/token sudoers.d/token logrotate.d/token token.sh monkey
-      """)
+          true,  shadow gshadow shadow- .htpasswd htpasswd.site htdigest .pgpass .netrc a/passwd
+          true,  pass db_password passphrases db.pw secret Secrets token tokens credentials .erlang.cookie
+          true,  apikey privatekey secretkey keyfile wifi.psk tls.key host_key secrets/db
+          true,  token.txt token.env token.yml token.yaml token.json token.ini token.toml token.properties token.bak
+          false, passwd pam.d/passwd cron.d/token sudoers.d/token logrotate.d/token token.sh monkey
+          """)
   void masksAWholeFileByItsName(boolean expected, String names) {
     assertThat(names.split(" "))
         .allMatch(name -> copied("/etc/" + name, "two words").equals(Secret.MASK) == expected);
@@ -85,9 +85,9 @@ class FileSecretsTest {
   void masksWhatFollowsAKnownBeginning() {
     assertThat(
             """
-        $1$ $5$ $6$ $7$ $2a$ $2b$ $2x$ $2y$ $y$ $gy$ $apr1$ $argon2id$ {SHA} {SSHA512} AGE-SECRET-KEY-
-        <password> <passwd> <secret> <token> 'AUTH_KEY',' 'AUTH_SALT',' PresharedKey= client-key-data:
-        """
+            $1$ $5$ $6$ $7$ $2a$ $2b$ $2x$ $2y$ $y$ $gy$ $apr1$ $argon2id$ {SHA} {SSHA512} AGE-SECRET-KEY-
+            <password> <passwd> <secret> <token> 'AUTH_KEY',' 'AUTH_SALT',' PresharedKey= client-key-data:
+            """
                 .split("\\s"))
         .allMatch(start -> copied("/etc/a", start + "a1".repeat(10)).equals(start + Secret.MASK));
   }

@@ -39,16 +39,16 @@ class SavedVariablesTest {
   @CsvSource(
       textBlock =
           """
-      a,            ["v1.2"],    true
-      ansible_host, "b",         false
-      plumb_safe,   "b",         false
-      a,            "-b",        false
-      a,            "../b",      false
-      a,            "b c",       false
-      a,            ["$b"],      false
-      a,            {"b": "c;"}, false
-      a,            {"b;": "c"}, false
-      """)
+          a,            ["v1.2"],    true
+          ansible_host, "b",         false
+          plumb_safe,   "b",         false
+          a,            "-b",        false
+          a,            "../b",      false
+          a,            "b c",       false
+          a,            ["$b"],      false
+          a,            {"b": "c;"}, false
+          a,            {"b;": "c"}, false
+          """)
   void takesOnlyPlainWordsFromAHost(String name, String json, boolean expected) {
     assertThat(fromHost(name, json).values().containsKey(name)).isEqualTo(expected);
   }

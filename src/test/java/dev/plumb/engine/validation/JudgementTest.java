@@ -50,36 +50,36 @@ class JudgementTest {
   @CsvSource(
       textBlock =
           """
-      # on the host, in the view, what the view lacks
-      0,           0,                     '', PASSED
-      1 bad,       0,                     '', PASSED
-      0,           1 bad,                 '', FAILED
-      0,           1,                     '', FAILED
-      0,           255 bad,               '', FAILED
-      1 bad,       1 worse,               '', FAILED
-      0,           0 conflicting server name "a", '', FAILED
-      1 a 7#7 b:3, 1 a 8#8 b:4,           '', EXISTING_ERROR
-      0,           none,                  '', NOT_VALIDATED
-      none,        1 bad,                 '', NOT_VALIDATED
-      0,           124,                   '', NOT_VALIDATED
-      0,           126,                   '', NOT_VALIDATED
-      0,           127,                   '', NOT_VALIDATED
-      0,           137,                   '', NOT_VALIDATED
-      0,           1 Connection refused,  '', NOT_VALIDATED
-      0,           1 No space left,       '', NOT_VALIDATED
-      0,           0,              FILE /etc/nginx/other,  NOT_VALIDATED
-      0,           0,              FILE /etc/nginx/a.key,  NOT_VALIDATED
-      0,           0,              RESOURCE package nginx, NOT_VALIDATED
-      0,           1 bad,          FILE /etc/nginx/a.key,  FAILED
-      0,           1 bad,          FILE /etc/other,        FAILED
-      0,           1 bad,          COMMAND a,              FAILED
-      0,           1 no such file, COMMAND a,              NOT_VALIDATED
-      0,           1 no such file, PACKAGE a,              NOT_VALIDATED
-      0,           1 no such file, START other,            NOT_VALIDATED
-      0,           1 no such file, START nginx,            FAILED
-      0,           1 getpwnam ann, ACCOUNT ann,            NOT_VALIDATED
-      0,           1 getpwnam ann, ACCOUNT bob,            FAILED
-      """)
+          # on the host, in the view, what the view lacks
+          0,           0,                     '', PASSED
+          1 bad,       0,                     '', PASSED
+          0,           1 bad,                 '', FAILED
+          0,           1,                     '', FAILED
+          0,           255 bad,               '', FAILED
+          1 bad,       1 worse,               '', FAILED
+          0,           0 conflicting server name "a", '', FAILED
+          1 a 7#7 b:3, 1 a 8#8 b:4,           '', EXISTING_ERROR
+          0,           none,                  '', NOT_VALIDATED
+          none,        1 bad,                 '', NOT_VALIDATED
+          0,           124,                   '', NOT_VALIDATED
+          0,           126,                   '', NOT_VALIDATED
+          0,           127,                   '', NOT_VALIDATED
+          0,           137,                   '', NOT_VALIDATED
+          0,           1 Connection refused,  '', NOT_VALIDATED
+          0,           1 No space left,       '', NOT_VALIDATED
+          0,           0,              FILE /etc/nginx/other,  NOT_VALIDATED
+          0,           0,              FILE /etc/nginx/a.key,  NOT_VALIDATED
+          0,           0,              RESOURCE package nginx, NOT_VALIDATED
+          0,           1 bad,          FILE /etc/nginx/a.key,  FAILED
+          0,           1 bad,          FILE /etc/other,        FAILED
+          0,           1 bad,          COMMAND a,              FAILED
+          0,           1 no such file, COMMAND a,              NOT_VALIDATED
+          0,           1 no such file, PACKAGE a,              NOT_VALIDATED
+          0,           1 no such file, START other,            NOT_VALIDATED
+          0,           1 no such file, START nginx,            FAILED
+          0,           1 getpwnam ann, ACCOUNT ann,            NOT_VALIDATED
+          0,           1 getpwnam ann, ACCOUNT bob,            FAILED
+          """)
   void claimsOnlyWhatTheViewProves(
       String before, String after, String gap, ValidationResult.Kind expected) {
     String[] parts = gap.split(" ", 2);

@@ -14,27 +14,26 @@ class KnownProgramTest {
   @CsvSource(
       textBlock =
           """
-      nginx -t,           /etc/nginx/%s, nginx.conf sites-enabled/a
-      apachectl -t,       /etc/%s/a.conf, apache2 httpd
-      haproxy -c,         /etc/haproxy/%s, haproxy.cfg
-      sshd -t,            /etc/ssh/%s, sshd_config sshd_config.d/a.conf
-      visudo -c,          /etc/%s, sudoers sudoers.d/a
-      logrotate -d,       /etc/logrotate.%s, conf d/a
-      fail2ban-client -t, /etc/fail2ban/%s, jail.local
-      cron,               /etc/%s, crontab cron.d/a-b
-      postgres -C,        /etc/postgresql/15/main/%s, postgresql.conf conf.d/a.conf
-      postgres -C,        /var/lib/%s/data/postgresql.conf, pgsql pgsql/15
-      systemd-analyze,    /%s/systemd/system/a.service.d/b.conf, etc lib usr/lib usr/local/lib
-      systemd-analyze,    /etc/systemd/system/a.%s, service socket timer path mount automount target
-      """)
+          nginx -t,           /etc/nginx/%s, nginx.conf sites-enabled/a
+          apachectl -t,       /etc/%s/a.conf, apache2 httpd
+          haproxy -c,         /etc/haproxy/%s, haproxy.cfg
+          sshd -t,            /etc/ssh/%s, sshd_config sshd_config.d/a.conf
+          visudo -c,          /etc/%s, sudoers sudoers.d/a
+          logrotate -d,       /etc/logrotate.%s, conf d/a
+          fail2ban-client -t, /etc/fail2ban/%s, jail.local
+          cron,               /etc/%s, crontab cron.d/a-b
+          postgres -C,        /etc/postgresql/15/main/%s, postgresql.conf conf.d/a.conf
+          postgres -C,        /var/lib/%s/data/postgresql.conf, pgsql pgsql/15
+          systemd-analyze,    /%s/systemd/system/a.service.d/b.conf, etc lib usr/lib usr/local/lib
+          systemd-analyze,    /etc/systemd/system/a.%s, service socket timer path mount automount target
+          """)
   void findsTheValidatorOfAFile(String title, String path, String parts) {
     assertThat(parts.split(" "))
-        .allSatisfy(
-            part ->
-                assertThat(KnownProgram.titlesOf(path.formatted(part)))
-                    .singleElement()
-                    .asString()
-                    .startsWith(title));
+        .allSatisfy(part ->
+            assertThat(KnownProgram.titlesOf(path.formatted(part)))
+                .singleElement()
+                .asString()
+                .startsWith(title));
   }
 
   @ParameterizedTest
@@ -72,14 +71,14 @@ class KnownProgramTest {
   @CsvSource(
       textBlock =
           """
-      systemctl restart a.service,             true,  true
-      sudo /bin/systemctl try-restart a,       true,  true
-      /bin/sh -c systemctl reload-or-restart a, true, true
-      service a force-reload,                  true,  true
-      systemctl --no-block reload a,           false, true
-      systemctl start a,                       false, false
-      systemctl enable --now a,                false, false
-      """)
+          systemctl restart a.service,             true,  true
+          sudo /bin/systemctl try-restart a,       true,  true
+          /bin/sh -c systemctl reload-or-restart a, true, true
+          service a force-reload,                  true,  true
+          systemctl --no-block reload a,           false, true
+          systemctl start a,                       false, false
+          systemctl enable --now a,                false, false
+          """)
   void seesThatACommandMakesAServiceReadItsFiles(String line, boolean renews, boolean loads) {
     assertThat(ServiceControl.of(List.of(line)))
         .contains(new ServiceControl(List.of("a"), renews, loads));

@@ -30,11 +30,10 @@ class PluginOptionTest {
           .as(entry.option())
           .allMatch(
               name -> others.contains(name) || read.stream().anyMatch(own -> own.contains(name)));
-      read.forEach(
-          own ->
-              assertThat(own.stream().filter(names::contains).map(names::indexOf))
-                  .as(entry.option())
-                  .isSorted());
+      read.forEach(own ->
+          assertThat(own.stream().filter(names::contains).map(names::indexOf))
+              .as(entry.option())
+              .isSorted());
     }
   }
 }

@@ -118,9 +118,8 @@ class RelayChannelTest {
     Set<String> seen = new HashSet<>(Set.of(RelayChannel.OPEN));
     try (RelayServer server = server(PATIENCE)) {
       append(
-          connect(
-              (name, body, _) ->
-                  Optional.of(server.reply(name, body)).filter(_ -> !seen.add(name))));
+          connect((name, body, _) ->
+              Optional.of(server.reply(name, body)).filter(_ -> !seen.add(name))));
     }
     assertThat(folder.resolve("audit")).hasContent("one\ntwo\n");
   }
@@ -130,9 +129,8 @@ class RelayChannelTest {
     Map<String, byte[]> recorded = new LinkedHashMap<>();
     try (RelayServer server = server(PATIENCE)) {
       RelayedConnection connection =
-          connect(
-              (name, body, _) ->
-                  Optional.of(server.reply(name, recorded.computeIfAbsent(name, _ -> body))));
+          connect((name, body, _) ->
+              Optional.of(server.reply(name, recorded.computeIfAbsent(name, _ -> body))));
       append(connection);
       Map<String, byte[]> executed = new LinkedHashMap<>(recorded);
       assertThat(connection.answers()).isTrue();
@@ -140,11 +138,10 @@ class RelayChannelTest {
       String second =
           RelayMessage.decode(server.reply(RelayChannel.OPEN, open)).orElseThrow().text("channel");
 
-      executed.forEach(
-          (name, body) -> {
-            assertThat(server.reply(name, body)).isEmpty();
-            assertThat(server.reply(name.replaceFirst("[^.]+", second), body)).isEmpty();
-          });
+      executed.forEach((name, body) -> {
+        assertThat(server.reply(name, body)).isEmpty();
+        assertThat(server.reply(name.replaceFirst("[^.]+", second), body)).isEmpty();
+      });
     }
     assertThat(folder.resolve("audit")).hasContent("one\ntwo\n");
   }

@@ -302,9 +302,8 @@ class JinjaTest {
   @Test
   void asksPluginsOnlyForOtherNames() {
     Templates extended =
-        templates.with(
-            (kind, name, args, named) ->
-                Optional.of(Value.text(kind.word() + " " + name + args + named)));
+        templates.with((kind, name, args, named) ->
+            Optional.of(Value.text(kind.word() + " " + name + args + named)));
 
     assertThat(extended.render(jinja("{{ 'a' | upper | my.own.twice(2, by=3) }}"), scope))
         .hasToString("filter my.own.twice[A, 2]{by=3}");

@@ -213,14 +213,13 @@ class FunctionsTest {
   void isDocumented() throws IOException {
     String doc =
         Functions.all().stream()
-            .map(
-                f ->
-                    "## `%s`\n\n%s\n\n    %s%s\n"
-                        .formatted(
-                            f.signature(),
-                            f.doc(),
-                            f.example(),
-                            f.result().isEmpty() ? "" : "\n    → " + f.result()))
+            .map(f ->
+                "## `%s`\n\n%s\n\n    %s%s\n"
+                    .formatted(
+                        f.signature(),
+                        f.doc(),
+                        f.example(),
+                        f.result().isEmpty() ? "" : "\n    → " + f.result()))
             .collect(
                 Collectors.joining(
                     "\n",
@@ -238,10 +237,9 @@ class FunctionsTest {
 
   private static String builtInsSection() {
     return BuiltInPage.all().stream()
-        .map(
-            page ->
-                "| `%s` | %s | `%s` → `%s` |\n"
-                    .formatted(page.signature(), page.doc(), page.example(), page.result()))
+        .map(page ->
+            "| `%s` | %s | `%s` → `%s` |\n"
+                .formatted(page.signature(), page.doc(), page.example(), page.result()))
         .collect(
             Collectors.joining(
                 "",

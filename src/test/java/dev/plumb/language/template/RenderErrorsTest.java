@@ -27,12 +27,12 @@ class RenderErrorsTest {
       delimiter = '|',
       textBlock =
           """
-      <#if n > 0>a</#if>        | write gt for
-      <#if true && n>=2>a</#if> | and gte for
-          ${to_nice_json(n, indent=2)} | positional: remove "indent="
-          ${to_json(n)}, nn=${nn}   | Did you mean
-      ${random(60, seed=n)}     | Arguments of functions are positional: remove "seed="
-      """)
+          <#if n > 0>a</#if>        | write gt for
+          <#if true && n>=2>a</#if> | and gte for
+              ${to_nice_json(n, indent=2)} | positional: remove "indent="
+              ${to_json(n)}, nn=${nn}   | Did you mean
+          ${random(60, seed=n)}     | Arguments of functions are positional: remove "seed="
+          """)
   void namesTheRemedy(String template, String remedy) {
     assertThatThrownBy(
             () -> new Templates().renderFile(new SourceText("a.ftl", template), new OneNumber()))

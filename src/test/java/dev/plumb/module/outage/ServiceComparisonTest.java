@@ -38,16 +38,13 @@ class ServiceComparisonTest {
         + (state.equals("none")
             ? ""
             : Stream.of((UNIT + properties).split(" "))
-                .map(
-                    each ->
-                        each.matches(".*=@\\d+")
-                            ? each.replaceFirst(
-                                "@.*",
-                                "Thu "
-                                    + time(each.split("@")[1])
-                                        .replace('T', ' ')
-                                        .replace("Z", " UTC"))
-                            : each)
+                .map(each ->
+                    each.matches(".*=@\\d+")
+                        ? each.replaceFirst(
+                            "@.*",
+                            "Thu "
+                                + time(each.split("@")[1]).replace('T', ' ').replace("Z", " UTC"))
+                        : each)
                 .collect(Collectors.joining("\n")))
         + "\n@system running\n";
   }
@@ -65,13 +62,12 @@ class ServiceComparisonTest {
             before, now, ServiceOrder.of(List.of(commands), true), 110, false, true)
         .verdicts().stream()
             .filter(each -> !(each instanceof Verdict.Fine))
-            .map(
-                each ->
-                    each instanceof Verdict.Down down
-                        ? (down.wasBroken() ? "still " : "") + down.how()
-                        : each instanceof Verdict.Unsettled
-                            ? "unsettled"
-                            : each instanceof Verdict.Ended ? "ended" : "open")
+            .map(each ->
+                each instanceof Verdict.Down down
+                    ? (down.wasBroken() ? "still " : "") + down.how()
+                    : each instanceof Verdict.Unsettled
+                        ? "unsettled"
+                        : each instanceof Verdict.Ended ? "ended" : "open")
             .findFirst()
             .orElse("fine");
   }
@@ -415,14 +411,14 @@ class ServiceComparisonTest {
   @CsvSource(
       textBlock =
           """
-      running,                        restart, ''
-      running ReloadResult=exit-code, reload,  ''
-      running NRestarts=1 since=99,   restart, app.service
-      failed ReloadResult=exit-code,  restart, app.service
-      waiting,                        restart, app.service
-      failed Type=oneshot,            restart, ''
-      failed TriggeredBy=app.timer,   restart, ''
-      """)
+          running,                        restart, ''
+          running ReloadResult=exit-code, reload,  ''
+          running NRestarts=1 since=99,   restart, app.service
+          failed ReloadResult=exit-code,  restart, app.service
+          waiting,                        restart, app.service
+          failed Type=oneshot,            restart, ''
+          failed TriggeredBy=app.timer,   restart, ''
+          """)
   void restartsNoDaemonThatServesAndTrustsNoneThatHasDied(
       String state, String remedy, String doubted) {
     ServiceList first = list(100, "a", unit(state));
@@ -453,14 +449,14 @@ class ServiceComparisonTest {
   @CsvSource(
       textBlock =
           """
-      Requires, running since=105,         apt-get upgrade,   api app queue
-      BindsTo,  running since=105,         apt-get upgrade,   api app queue
-      Requires, dead,                      systemctl stop db, api app queue
-      Requires, failed,                    true,              api app db queue
-      Wants,    failed,                    true,              db
-      Requires, running,                   true,              ''
-      Requires, dead Requires=app.service, true,              ''
-      """)
+          Requires, running since=105,         apt-get upgrade,   api app queue
+          BindsTo,  running since=105,         apt-get upgrade,   api app queue
+          Requires, dead,                      systemctl stop db, api app queue
+          Requires, failed,                    true,              api app db queue
+          Wants,    failed,                    true,              db
+          Requires, running,                   true,              ''
+          Requires, dead Requires=app.service, true,              ''
+          """)
   void followsRequirementsThroughStoppedUnits(
       String dependency, String db, String command, String expected) {
     ServiceList before = list(100, "a", chain("running", dependency, "running"));
@@ -470,11 +466,10 @@ class ServiceComparisonTest {
             new ServiceComparison(
                     before, now, ServiceOrder.of(List.of(command), true), 110, false, true)
                 .verdicts().stream()
-                    .flatMap(
-                        each ->
-                            each instanceof Verdict.Down down
-                                ? Stream.of(ServiceStatus.stem(down.service().name()))
-                                : Stream.<String>empty())
+                    .flatMap(each ->
+                        each instanceof Verdict.Down down
+                            ? Stream.of(ServiceStatus.stem(down.service().name()))
+                            : Stream.<String>empty())
                     .collect(Collectors.joining(" ")))
         .isEqualTo(expected);
   }

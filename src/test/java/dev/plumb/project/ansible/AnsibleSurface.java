@@ -19,12 +19,9 @@ public record AnsibleSurface(String owner, String option, List<String> words) {
     return Files.readAllLines(directory.resolve("surface.txt")).stream()
         .map(line -> List.of(line.split(" ")))
         .filter(words -> harmless.stream().noneMatch(words.getFirst()::matches))
-        .map(
-            words ->
-                new AnsibleSurface(
-                    words.getFirst().split("\\.")[0],
-                    words.getFirst(),
-                    words.subList(1, words.size())))
+        .map(words ->
+            new AnsibleSurface(
+                words.getFirst().split("\\.")[0], words.getFirst(), words.subList(1, words.size())))
         .toList();
   }
 

@@ -30,11 +30,10 @@ class AnsibleSurfaceTest {
         assertThat(names)
             .as(entry.option())
             .allMatch(name -> read.stream().anyMatch(own -> own.contains(name)));
-        read.forEach(
-            own ->
-                assertThat(own.stream().filter(names::contains).map(names::indexOf))
-                    .as(entry.option())
-                    .isSorted());
+        read.forEach(own ->
+            assertThat(own.stream().filter(names::contains).map(names::indexOf))
+                .as(entry.option())
+                .isSorted());
       }
     }
   }
@@ -49,16 +48,15 @@ class AnsibleSurfaceTest {
             .toList();
 
     assertThat(keywords)
-        .filteredOn(
-            word ->
-                PlaybookKeywords.unsupported(word).isEmpty()
-                    && Stream.of(
-                            PlaybookKeywords.PLAY,
-                            PlaybookKeywords.TASK,
-                            PlaybookKeywords.ROLE,
-                            PlaybookKeywords.BLOCK_PARTS,
-                            PlaybookKeywords.LOOP_CONTROL)
-                        .noneMatch(known -> known.contains(word)))
+        .filteredOn(word ->
+            PlaybookKeywords.unsupported(word).isEmpty()
+                && Stream.of(
+                        PlaybookKeywords.PLAY,
+                        PlaybookKeywords.TASK,
+                        PlaybookKeywords.ROLE,
+                        PlaybookKeywords.BLOCK_PARTS,
+                        PlaybookKeywords.LOOP_CONTROL)
+                    .noneMatch(known -> known.contains(word)))
         .as("those that only Ansible content has")
         .isSubsetOf("extended_allitems", "fact_path", "validate_argspec");
   }

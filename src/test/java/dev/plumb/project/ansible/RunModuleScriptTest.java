@@ -22,12 +22,12 @@ class RunModuleScriptTest {
       delimiter = '|',
       textBlock =
           """
-      3.6.8  | echo {old}                                 | {old}
-      3.6.8  | echo {failed}; exit 1                      | {failed}
-      3.6.8  | echo SyntaxError: future >&2; exit 1       | {new}
-      3.8.1  | echo '{"Ansible requires Python"}'; exit 1 | {new}
-      3.11.2 | echo SyntaxError: own >&2; exit 1          | SyntaxError: own
-      """)
+          3.6.8  | echo {old}                                 | {old}
+          3.6.8  | echo {failed}; exit 1                      | {failed}
+          3.6.8  | echo SyntaxError: future >&2; exit 1       | {new}
+          3.8.1  | echo '{"Ansible requires Python"}'; exit 1 | {new}
+          3.11.2 | echo SyntaxError: own >&2; exit 1          | SyntaxError: own
+          """)
   void takesAnotherPythonOnlyIfPython3CannotLoadTheModule(
       String version, String body, String expected) throws Exception {
     python("python3", version, body);

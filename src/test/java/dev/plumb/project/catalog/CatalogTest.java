@@ -23,11 +23,10 @@ class CatalogTest {
   void givesEachModuleAUniqueName() {
     List<String> names = new ArrayList<>();
     modules()
-        .forEach(
-            module -> {
-              names.add(module.name());
-              names.addAll(module.info().aliases());
-            });
+        .forEach(module -> {
+          names.add(module.name());
+          names.addAll(module.info().aliases());
+        });
 
     assertThat(names).doesNotHaveDuplicates().allMatch(name -> name.matches("[a-z][a-z0-9_]*"));
   }

@@ -222,15 +222,14 @@ class DeclaredModuleTest {
 
     assertThat(property.changes(Value.text("a\nb\n"), Value.text("a x\nb\n"), environment))
         .singleElement()
-        .satisfies(
-            change -> {
-              assertThat(change.describe()).isEqualTo("content: 2 lines -> 2 lines");
-              assertThat(change.file()).isPresent();
-              assertThat(change.steps().getFirst().toString()).startsWith("write /etc/x");
-              assertThat(change.steps().getFirst())
-                  .isInstanceOfSatisfying(
-                      Step.Write.class,
-                      write -> assertThat(write.mode()).contains(FileMode.of("0600")));
-            });
+        .satisfies(change -> {
+          assertThat(change.describe()).isEqualTo("content: 2 lines -> 2 lines");
+          assertThat(change.file()).isPresent();
+          assertThat(change.steps().getFirst().toString()).startsWith("write /etc/x");
+          assertThat(change.steps().getFirst())
+              .isInstanceOfSatisfying(
+                  Step.Write.class,
+                  write -> assertThat(write.mode()).contains(FileMode.of("0600")));
+        });
   }
 }

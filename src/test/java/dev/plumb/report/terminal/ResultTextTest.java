@@ -21,7 +21,8 @@ class ResultTextTest {
             There is no directory
             /srv/applications/web on the
             host. A task can make it:
-                file: path=/srv/applications/web state=directory""");
+                file: path=/srv/applications/web state=directory\
+            """);
   }
 
   @Test

@@ -27,19 +27,19 @@ class SecretsTest {
   @CsvSource(
       textBlock =
           """
-      login hunter2|port 1, login swordfish|port 1, true
-      login hunter2|port 1, login hunter2|port 2,   false
-      port 1,               login hunter2|port 1,   true
-      port 1,               port 1|token=swordfish, true
-      token=swordfish,      token=swordfish|port 1, false
-      port 1,               '# AUTH <name> <password>.', false
-      port 1,               '# Use <api_key>, or (<token>)', false
-      port 1,               <password>swordfish</password>, true
-      port 1,               <password>!swordfish</password>, true
-      port 1,               <password>swordfish,   true
-      port 1,               '# <password>. token=swordfish', true
-      port 1,               $ANSIBLE_VAULT;1.1;AES256|3030, true
-      """)
+          login hunter2|port 1, login swordfish|port 1, true
+          login hunter2|port 1, login hunter2|port 2,   false
+          port 1,               login hunter2|port 1,   true
+          port 1,               port 1|token=swordfish, true
+          token=swordfish,      token=swordfish|port 1, false
+          port 1,               '# AUTH <name> <password>.', false
+          port 1,               '# Use <api_key>, or (<token>)', false
+          port 1,               <password>swordfish</password>, true
+          port 1,               <password>!swordfish</password>, true
+          port 1,               <password>swordfish,   true
+          port 1,               '# <password>. token=swordfish', true
+          port 1,               $ANSIBLE_VAULT;1.1;AES256|3030, true
+          """)
   void refusesALineThatHasOrReplacesASecret(String before, String after, boolean expected) {
     assertThat(
             refuses("/etc/conf", before.replace('|', '\n'), Bytes.utf8(after.replace('|', '\n'))))
@@ -58,18 +58,16 @@ class SecretsTest {
   @CsvSource(
       textBlock =
           """
-      a.p12 a.PFX a.p8 a.jks a.keystore a.keytab a.kdbx, 00, true
-      a.key key.der secring.gpg private/a, ff, true
-      a.png cert.der, 00, false
-      a.bin, 302e020100300506, true
-      a.bin, 308204be02010130, true
-      a.bin, 308204be30820300, false
-      """)
+          a.p12 a.PFX a.p8 a.jks a.keystore a.keytab a.kdbx, 00, true
+          a.key key.der secring.gpg private/a, ff, true
+          a.png cert.der, 00, false
+          a.bin, 302e020100300506, true
+          a.bin, 308204be02010130, true
+          a.bin, 308204be30820300, false
+          """)
   void refusesBinaryKeys(String names, String content, boolean expected) {
     assertThat(names.split(" "))
-        .allMatch(
-            name ->
-                refuses("/etc/" + name, "", Bytes.of(HexFormat.of().parseHex(content)))
-                    == expected);
+        .allMatch(name ->
+            refuses("/etc/" + name, "", Bytes.of(HexFormat.of().parseHex(content))) == expected);
   }
 }

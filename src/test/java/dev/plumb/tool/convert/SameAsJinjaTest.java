@@ -121,13 +121,12 @@ class SameAsJinjaTest {
     }
     if (Boolean.getBoolean("plumb.record")) {
       List<String> lines = new ArrayList<>(List.of(digest));
-      answers.forEach(
-          answer ->
-              lines.add(
-                  JsonWriter.write(
-                      ((Value.Entries) answer).get("text").isPresent()
-                          ? answer
-                          : Value.map(Map.of()))));
+      answers.forEach(answer ->
+          lines.add(
+              JsonWriter.write(
+                  ((Value.Entries) answer).get("text").isPresent()
+                      ? answer
+                      : Value.map(Map.of()))));
       Files.write(file, lines);
     }
     return answers;
@@ -145,15 +144,14 @@ class SameAsJinjaTest {
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try (OutputStream in = python.getOutputStream()) {
-                in.write(JsonWriter.write(Value.map(request)).getBytes(StandardCharsets.UTF_8));
-              } catch (IOException _) {
-                // Python ended early: there is no answer.
-                return;
-              }
-            });
+        .start(() -> {
+          try (OutputStream in = python.getOutputStream()) {
+            in.write(JsonWriter.write(Value.map(request)).getBytes(StandardCharsets.UTF_8));
+          } catch (IOException _) {
+            // Python ended early: there is no answer.
+            return;
+          }
+        });
     String answer = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return JsonReader.read(answer).map(list -> ((Value.Items) list).list()).orElse(List.of());
   }

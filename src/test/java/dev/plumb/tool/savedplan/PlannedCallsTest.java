@@ -12,11 +12,11 @@ class PlannedCallsTest {
   @CsvSource(
       textBlock =
           """
-      STRICT,   false, planned
-      DECLARED, true,  planned conditional
-      UNKNOWN,  false, planned
-      UNKNOWN,  true,  planned conditional other
-      """)
+          STRICT,   false, planned
+          DECLARED, true,  planned conditional
+          UNKNOWN,  false, planned
+          UNKNOWN,  true,  planned conditional other
+          """)
   void permitsOnlyWhatItsOptionCovers(
       Permission permission, boolean hasUnknownArguments, String expected) {
     PlannedCalls calls = new PlannedCalls();

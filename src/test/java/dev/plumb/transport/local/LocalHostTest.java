@@ -355,15 +355,14 @@ class LocalHostTest {
   void isAbortedByAnotherThread() throws InterruptedException {
     Thread other =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    Thread.sleep(300);
-                  } catch (InterruptedException _) {
-                    Thread.currentThread().interrupt();
-                  }
-                  host.abort();
-                });
+            .start(() -> {
+              try {
+                Thread.sleep(300);
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              }
+              host.abort();
+            });
     assertThat(ask(Command.of("sleep", "3"))).isInstanceOf(Exec.Lost.class);
     other.join();
     assertThat(ask(Command.of("echo", "x"))).isEqualTo(exited(0, "x\n", ""));

@@ -87,12 +87,11 @@ class RunDirectoryTest {
               assertThat(unread.reason())
                   .isEqualTo("it printed 28.6 MiB, which is too much to keep in memory");
               assertThat(unread.end())
-                  .hasValueSatisfying(
-                      end -> {
-                        Exec.Exited exited = (Exec.Exited) end;
-                        assertThat(exited.out()).endsWith("\0last\n").hasSize(64 * 1024);
-                        assertThat(exited.err()).isEqualTo("err\n");
-                      });
+                  .hasValueSatisfying(end -> {
+                    Exec.Exited exited = (Exec.Exited) end;
+                    assertThat(exited.out()).endsWith("\0last\n").hasSize(64 * 1024);
+                    assertThat(exited.err()).isEqualTo("err\n");
+                  });
             });
     assertThat(endings.get(1)).isEqualTo(exited(0, "next\n", ""));
   }

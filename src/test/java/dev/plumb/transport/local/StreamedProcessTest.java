@@ -59,14 +59,13 @@ class StreamedProcessTest {
     StreamedProcess running = stream("cat");
     Thread writer =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  try (OutputStream input = running.input()) {
-                    input.write(bytes);
-                  } catch (IOException e) {
-                    throw new AssertionError(e);
-                  }
-                });
+            .start(() -> {
+              try (OutputStream input = running.input()) {
+                input.write(bytes);
+              } catch (IOException e) {
+                throw new AssertionError(e);
+              }
+            });
 
     assertThat(running.output().readAllBytes()).isEqualTo(bytes);
     assertThat(running.waitFor()).isEqualTo(Exec.Exited.of(0, "", ""));
@@ -140,11 +139,10 @@ class StreamedProcessTest {
     StreamedProcess running = stream("echo begun; sleep 60");
     CountDownLatch broken = new CountDownLatch(1);
     Thread.ofPlatform()
-        .start(
-            () -> {
-              host.abort();
-              broken.countDown();
-            });
+        .start(() -> {
+          host.abort();
+          broken.countDown();
+        });
     broken.await();
 
     assertThat(running.waitFor()).isInstanceOf(Exec.Lost.class);

@@ -84,12 +84,11 @@ class QuestionMergerPropertiesTest {
     AnswerSplitter.split(
         new Job.MergedJob(Timeouts.DEFAULT.question(), distinct, places), whole, answers);
     assertThat(answers)
-        .allSatisfy(
-            answer -> {
-              assertThat(answer).isInstanceOf(Exec.Exited.class);
-              assertThat(((Exec.Exited) answer).status()).isEqualTo(1);
-              assertThat(((Exec.Exited) answer).stdout()).isEqualTo(Bytes.EMPTY);
-            });
+        .allSatisfy(answer -> {
+          assertThat(answer).isInstanceOf(Exec.Exited.class);
+          assertThat(((Exec.Exited) answer).status()).isEqualTo(1);
+          assertThat(((Exec.Exited) answer).stdout()).isEqualTo(Bytes.EMPTY);
+        });
   }
 
   @Provide

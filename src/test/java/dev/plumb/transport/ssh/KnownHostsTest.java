@@ -99,14 +99,13 @@ class KnownHostsTest {
     for (String line : added) {
       threads.add(
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    try {
-                      KnownHosts.append(file, line);
-                    } catch (IOException e) {
-                      throw new java.io.UncheckedIOException(e);
-                    }
-                  }));
+              .start(() -> {
+                try {
+                  KnownHosts.append(file, line);
+                } catch (IOException e) {
+                  throw new java.io.UncheckedIOException(e);
+                }
+              }));
     }
     for (Thread thread : threads) {
       thread.join();

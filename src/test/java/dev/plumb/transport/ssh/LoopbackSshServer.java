@@ -37,9 +37,8 @@ final class LoopbackSshServer implements AutoCloseable {
     server.setKeyPairProvider(
         KeyPairProvider.wrap(KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, ED25519_BITS)));
     server.setPasswordAuthenticator((_, _, _) -> true);
-    server.setCommandFactory(
-        (channel, line) ->
-            new ProcessShellFactory(line, "/bin/sh", "-c", line).createShell(channel));
+    server.setCommandFactory((channel, line) ->
+        new ProcessShellFactory(line, "/bin/sh", "-c", line).createShell(channel));
     settings.accept(server);
     server.start();
     Thread.ofPlatform().daemon().start(this::acceptConnections);
@@ -97,24 +96,23 @@ final class LoopbackSshServer implements AutoCloseable {
   private void forward(Socket from, Socket to) {
     Thread.ofPlatform()
         .daemon()
-        .start(
-            () -> {
-              try (from;
-                  to;
-                  InputStream in = from.getInputStream();
-                  OutputStream out = to.getOutputStream()) {
-                byte[] piece = new byte[8192];
-                for (int n = in.read(piece); n >= 0; n = in.read(piece)) {
-                  if (silent) {
-                    closed.await();
-                  }
-                  Thread.sleep(delay);
-                  out.write(piece, 0, n);
-                }
-              } catch (IOException | InterruptedException _) {
-                // One side has closed the connection.
+        .start(() -> {
+          try (from;
+              to;
+              InputStream in = from.getInputStream();
+              OutputStream out = to.getOutputStream()) {
+            byte[] piece = new byte[8192];
+            for (int n = in.read(piece); n >= 0; n = in.read(piece)) {
+              if (silent) {
+                closed.await();
               }
-            });
+              Thread.sleep(delay);
+              out.write(piece, 0, n);
+            }
+          } catch (IOException | InterruptedException _) {
+            // One side has closed the connection.
+          }
+        });
   }
 
   @Override

@@ -200,19 +200,18 @@ class RoundTripsTest {
     byte[] accepted = KeyFile.readPublicKey(Path.of(key("id_rsa") + ".pub"));
     AtomicInteger connections = new AtomicInteger();
     try (LoopbackSshServer other =
-            new LoopbackSshServer(
-                sshd -> {
-                  CoreModuleProperties.SERVER_IDENTIFICATION.set(sshd, "OpenSSH_9.2p1");
-                  sshd.setPasswordAuthenticator((_, _, _) -> false);
-                  sshd.setPublickeyAuthenticator((_, key, _) -> Arrays.equals(accepted, blob(key)));
-                  sshd.addSessionListener(
-                      new SessionListener() {
-                        @Override
-                        public void sessionCreated(Session session) {
-                          connections.incrementAndGet();
-                        }
-                      });
-                });
+            new LoopbackSshServer(sshd -> {
+              CoreModuleProperties.SERVER_IDENTIFICATION.set(sshd, "OpenSSH_9.2p1");
+              sshd.setPasswordAuthenticator((_, _, _) -> false);
+              sshd.setPublickeyAuthenticator((_, key, _) -> Arrays.equals(accepted, blob(key)));
+              sshd.addSessionListener(
+                  new SessionListener() {
+                    @Override
+                    public void sessionCreated(Session session) {
+                      connections.incrementAndGet();
+                    }
+                  });
+            });
         ShellHost host =
             new SshHosts(
                     new ControlMachine("me", home, home, Map.of(), _ -> Optional.empty()),

@@ -55,12 +55,11 @@ class SecondFactorTest {
 
   private static LoopbackSshServer server(String methods, boolean acceptsKey, String... prompts)
       throws Exception {
-    return new LoopbackSshServer(
-        sshd -> {
-          CoreModuleProperties.AUTH_METHODS.set(sshd, methods);
-          sshd.setPublickeyAuthenticator((_, _, _) -> acceptsKey);
-          sshd.setKeyboardInteractiveAuthenticator(new Asking(List.of(prompts)));
-        });
+    return new LoopbackSshServer(sshd -> {
+      CoreModuleProperties.AUTH_METHODS.set(sshd, methods);
+      sshd.setPublickeyAuthenticator((_, _, _) -> acceptsKey);
+      sshd.setKeyboardInteractiveAuthenticator(new Asking(List.of(prompts)));
+    });
   }
 
   private Target withKey(LoopbackSshServer server) throws Exception {
@@ -107,9 +106,8 @@ class SecondFactorTest {
     }
     assertThat(questions)
         .hasSize(2)
-        .allSatisfy(
-            text ->
-                assertThat(text).startsWith("(me@").endsWith("Code: ").doesNotContain("\u001b"));
+        .allSatisfy(text ->
+            assertThat(text).startsWith("(me@").endsWith("Code: ").doesNotContain("\u001b"));
   }
 
   @Test

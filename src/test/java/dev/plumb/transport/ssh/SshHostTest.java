@@ -107,12 +107,11 @@ class SshHostTest {
   @Test
   void waitsForAShellThatStartsSlowly() throws Exception {
     try (LoopbackSshServer server =
-            new LoopbackSshServer(
-                sshd -> {
-                  var commands = sshd.getCommandFactory();
-                  sshd.setCommandFactory(
-                      (channel, line) -> commands.createCommand(channel, "sleep 2; " + line));
-                });
+            new LoopbackSshServer(sshd -> {
+              var commands = sshd.getCommandFactory();
+              sshd.setCommandFactory(
+                  (channel, line) -> commands.createCommand(channel, "sleep 2; " + line));
+            });
         ShellHost host = host(server)) {
       assertThat(ask(host, "echo x")).isEqualTo(Exec.Exited.of(0, "x\n", ""));
     }
@@ -122,13 +121,11 @@ class SshHostTest {
   void reportsATimeoutDuringTheLogin() throws Exception {
     CountDownLatch end = new CountDownLatch(1);
     try (LoopbackSshServer server =
-            new LoopbackSshServer(
-                sshd ->
-                    sshd.setPasswordAuthenticator(
-                        (_, _, _) -> {
-                          await(end);
-                          return true;
-                        }));
+            new LoopbackSshServer(sshd ->
+                sshd.setPasswordAuthenticator((_, _, _) -> {
+                  await(end);
+                  return true;
+                }));
         ShellHost host = host(server.target(Duration.ofSeconds(1)))) {
       UnreachableException unreachable =
           catchThrowableOfType(UnreachableException.class, () -> ask(host, "true"));
@@ -194,11 +191,10 @@ class SshHostTest {
   void connectsToAServerThatInsistsOnResistanceToQuantumComputers(BuiltinDHFactories exchange)
       throws Exception {
     try (LoopbackSshServer server =
-            new LoopbackSshServer(
-                sshd ->
-                    sshd.setKeyExchangeFactories(
-                        NamedFactory.setUpTransformedFactories(
-                            false, List.of(exchange), ServerBuilder.DH2KEX)));
+            new LoopbackSshServer(sshd ->
+                sshd.setKeyExchangeFactories(
+                    NamedFactory.setUpTransformedFactories(
+                        false, List.of(exchange), ServerBuilder.DH2KEX)));
         ShellHost host = host(server)) {
       assertThat(ask(host, "echo x")).isEqualTo(Exec.Exited.of(0, "x\n", ""));
     }
@@ -207,11 +203,10 @@ class SshHostTest {
   @Test
   void namesTheAlgorithmsOfAServerWithoutACommonOne() throws Exception {
     try (LoopbackSshServer server =
-            new LoopbackSshServer(
-                sshd ->
-                    sshd.setKeyExchangeFactories(
-                        NamedFactory.setUpTransformedFactories(
-                            false, List.of(BuiltinDHFactories.curve448), ServerBuilder.DH2KEX)));
+            new LoopbackSshServer(sshd ->
+                sshd.setKeyExchangeFactories(
+                    NamedFactory.setUpTransformedFactories(
+                        false, List.of(BuiltinDHFactories.curve448), ServerBuilder.DH2KEX)));
         ShellHost host = host(server)) {
       UnreachableException refused =
           catchThrowableOfType(UnreachableException.class, () -> ask(host, "true"));
@@ -227,12 +222,9 @@ class SshHostTest {
   void prefersMlKemAlsoOnceOpenSslDoesTheCurves() throws Exception {
     List<String> exchanges = new CopyOnWriteArrayList<>();
     try (LoopbackSshServer server =
-        new LoopbackSshServer(
-            sshd ->
-                sshd.setPasswordAuthenticator(
-                    (_, _, session) ->
-                        exchanges.add(
-                            session.getNegotiatedKexParameter(KexProposalOption.ALGORITHMS))))) {
+        new LoopbackSshServer(sshd ->
+            sshd.setPasswordAuthenticator((_, _, session) ->
+                exchanges.add(session.getNegotiatedKexParameter(KexProposalOption.ALGORITHMS))))) {
       SshHosts hosts =
           new SshHosts(
               new ControlMachine("me", home, home, Map.of(), _ -> Optional.empty()),

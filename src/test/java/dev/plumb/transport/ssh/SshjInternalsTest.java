@@ -99,21 +99,19 @@ class SshjInternalsTest {
           }
         };
     try (LoopbackSshServer server =
-            new LoopbackSshServer(
-                it -> {
-                  CoreModuleProperties.WINDOW_SIZE.set(it, (long) WINDOW);
-                  it.setCommandFactory((_, _) -> readsNothing);
-                });
+            new LoopbackSshServer(it -> {
+              CoreModuleProperties.WINDOW_SIZE.set(it, (long) WINDOW);
+              it.setCommandFactory((_, _) -> readsNothing);
+            });
         SSHClient client = connect(server)) {
       Session.Command command = client.startSession().exec("any");
       OutputStream output = new WindowedOutput(command);
       output.write(new byte[WINDOW]);
       FutureTask<Boolean> write =
-          new FutureTask<>(
-              () -> {
-                output.write(0);
-                return true;
-              });
+          new FutureTask<>(() -> {
+            output.write(0);
+            return true;
+          });
       Thread writer = Thread.ofPlatform().daemon().start(write);
       while (writer.getState() == Thread.State.RUNNABLE) {
         Thread.sleep(10);

@@ -258,19 +258,18 @@ public final class CalicoIpPoolModule
     return seen.entrySet().stream()
         .filter(other -> !names(other.getValue()).equals(names(first.getValue())))
         .findFirst()
-        .map(
-            other ->
-                Diagnostic.error(
-                    "Hosts see different pools",
-                    """
-                    %s sees the pools %s, %s sees %s. They use different datastores, or the pools are changing right now. \
-                    Check that etcd_endpoints name members of the same etcd cluster on both, and that no calicoctl.cfg overrides them.\
-                    """
-                        .formatted(
-                            first.getKey(),
-                            names(first.getValue()),
-                            other.getKey(),
-                            names(other.getValue()))));
+        .map(other ->
+            Diagnostic.error(
+                "Hosts see different pools",
+                """
+                %s sees the pools %s, %s sees %s. They use different datastores, or the pools are changing right now. \
+                Check that etcd_endpoints name members of the same etcd cluster on both, and that no calicoctl.cfg overrides them.\
+                """
+                    .formatted(
+                        first.getKey(),
+                        names(first.getValue()),
+                        other.getKey(),
+                        names(other.getValue()))));
   }
 
   private static List<String> names(Pools pools) {

@@ -129,23 +129,20 @@ record CalicoIpPoolSpec(
     return Stream.concat(
             Stream.of(new PoolsState.Pool(cidr.toString(), ipip, natOutgoing, disabled)),
             others.stream()
-                .map(
-                    other ->
-                        new PoolsState.Pool(
-                            other.cidr().toString(),
-                            other.ipip(),
-                            other.natOutgoing(),
-                            other.disabled())))
+                .map(other ->
+                    new PoolsState.Pool(
+                        other.cidr().toString(),
+                        other.ipip(),
+                        other.natOutgoing(),
+                        other.disabled())))
         .toList();
   }
 
   @Override
   public List<ManagedPart> managed() {
     return pools().stream()
-        .map(
-            pool ->
-                new ManagedPart(
-                    Resource.of("Calico pools"), only ? "" : "pool/" + pool.name(), true))
+        .map(pool ->
+            new ManagedPart(Resource.of("Calico pools"), only ? "" : "pool/" + pool.name(), true))
         .distinct()
         .toList();
   }

@@ -264,11 +264,10 @@ public final class CalicoNodeModule
   @Override
   public List<RemotePath> inputs(CalicoNodeSpec spec) {
     return NodeContainer.calicoctlEnvironment(spec).entrySet().stream()
-        .filter(
-            variable ->
-                variable.getKey().endsWith("_FILE")
-                    && variable.getValue().startsWith("/")
-                    && spec.state() == Presence.PRESENT)
+        .filter(variable ->
+            variable.getKey().endsWith("_FILE")
+                && variable.getValue().startsWith("/")
+                && spec.state() == Presence.PRESENT)
         .map(variable -> RemotePath.of(variable.getValue()))
         .sorted()
         .toList();

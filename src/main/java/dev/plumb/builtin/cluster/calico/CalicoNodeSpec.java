@@ -156,9 +156,8 @@ record CalicoNodeSpec(
         : parsed(text)
             .filter(address -> address.isV6() == v6 && !text.contains("/"))
             .map(IpNetwork::addressText)
-            .orElseThrow(
-                () ->
-                    invalid(arg, "an IPv%s address or \"autodetect\"".formatted(v6 ? 6 : 4), text));
+            .orElseThrow(() ->
+                invalid(arg, "an IPv%s address or \"autodetect\"".formatted(v6 ? 6 : 4), text));
   }
 
   /** Returns an address in the spelling of RFC 5952, and any other text as it is. */
@@ -200,9 +199,8 @@ record CalicoNodeSpec(
       // Each other change starts a new container.
       effects.addIf(
           !effects.areKnown()
-              || !effects.has(
-                  change ->
-                      change.property().equals("container") && change.before().equals("absent")),
+              || !effects.has(change ->
+                  change.property().equals("container") && change.before().equals("absent")),
           HostEffect.Kind.REPLACE,
           "container " + NodeContainer.NAME);
     }

@@ -113,12 +113,11 @@ final class NodeContainer {
             "cert.crt",
             "ETCD_KEY_FILE",
             "key.pem")
-        .forEach(
-            (name, file) -> {
-              if (given.containsKey(name)) {
-                all.put(name, new Certificate(given.get(name), "/etc/calico/certs/" + file));
-              }
-            });
+        .forEach((name, file) -> {
+          if (given.containsKey(name)) {
+            all.put(name, new Certificate(given.get(name), "/etc/calico/certs/" + file));
+          }
+        });
     return all;
   }
 

@@ -78,14 +78,13 @@ final class PoolProbe {
     Optional<List<JsonView>> inspected = list(parts, "networks");
     inspected
         .orElse(List.of())
-        .forEach(
-            network ->
-                networks.put(
-                    network.text("Name"),
-                    network.object("IPAM").objects("Config").stream()
-                        .map(config -> config.text("Subnet"))
-                        .findFirst()
-                        .orElse("")));
+        .forEach(network ->
+            networks.put(
+                network.text("Name"),
+                network.object("IPAM").objects("Config").stream()
+                    .map(config -> config.text("Subnet"))
+                    .findFirst()
+                    .orElse("")));
     return new Pools(
         pools.get().stream().map(PoolProbe::pool).toList(),
         networks,
@@ -124,21 +123,19 @@ final class PoolProbe {
   static List<String> users(Pools state, IpNetwork pool) {
     List<String> users = new ArrayList<>();
     new TreeMap<>(state.networks())
-        .forEach(
-            (name, subnet) -> {
-              // A network without a subnet uses any pool: it needs only the last one.
-              boolean last = subnet.isEmpty() && state.pools().size() == 1;
-              if (last || (!subnet.isEmpty() && IpNetwork.of(subnet).network().equals(pool))) {
-                users.add("docker network " + name);
-              }
-            });
+        .forEach((name, subnet) -> {
+          // A network without a subnet uses any pool: it needs only the last one.
+          boolean last = subnet.isEmpty() && state.pools().size() == 1;
+          if (last || (!subnet.isEmpty() && IpNetwork.of(subnet).network().equals(pool))) {
+            users.add("docker network " + name);
+          }
+        });
     new TreeMap<>(state.addresses())
-        .forEach(
-            (address, whose) -> {
-              if (pool.contains(IpNetwork.of(address))) {
-                users.add("address " + address + " of " + whose);
-              }
-            });
+        .forEach((address, whose) -> {
+          if (pool.contains(IpNetwork.of(address))) {
+            users.add("address " + address + " of " + whose);
+          }
+        });
     return users;
   }
 }

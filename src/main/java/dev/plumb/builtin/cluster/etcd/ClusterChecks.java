@@ -21,11 +21,10 @@ final class ClusterChecks {
     return view.wanted().stream()
         .filter(host -> view.state(host).version().isEmpty())
         .findFirst()
-        .flatMap(
-            host ->
-                Refusals.blocked(
-                    "etcd is not installed",
-                    "%s has no program etcd. Install it with an earlier task.".formatted(host)));
+        .flatMap(host ->
+            Refusals.blocked(
+                "etcd is not installed",
+                "%s has no program etcd. Install it with an earlier task.".formatted(host)));
   }
 
   /**
@@ -109,9 +108,8 @@ final class ClusterChecks {
 
   private static String list(Map<String, Set<String>> clusters, String what) {
     StringBuilder lines = new StringBuilder();
-    clusters.forEach(
-        (id, hosts) ->
-            lines.append("    %s%s: %s\n".formatted(what, id, String.join(", ", hosts))));
+    clusters.forEach((id, hosts) ->
+        lines.append("    %s%s: %s\n".formatted(what, id, String.join(", ", hosts))));
     return lines.toString();
   }
 

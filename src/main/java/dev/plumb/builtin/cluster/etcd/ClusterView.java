@@ -132,12 +132,11 @@ final class ClusterView {
     others.remove(spec.name());
     return byData
         .or(() -> members().stream().filter(m -> m.name().equals(spec.name())).findFirst())
-        .or(
-            () ->
-                members().stream()
-                    .filter(m -> !others.contains(m.name()))
-                    .filter(m -> m.peerUrls().stream().anyMatch(urls::contains))
-                    .findFirst());
+        .or(() ->
+            members().stream()
+                .filter(m -> !others.contains(m.name()))
+                .filter(m -> m.peerUrls().stream().anyMatch(urls::contains))
+                .findFirst());
   }
 
   /** Returns the probed host of the member. */
@@ -169,12 +168,11 @@ final class ClusterView {
   boolean isWanted(Member member) {
     return hostOf(member)
         .map(host -> spec(host).present())
-        .orElseGet(
-            () ->
-                wantedNames().contains(member.name())
-                    || specs.values().stream()
-                        .filter(EtcdSpec::present)
-                        .anyMatch(s -> MemberConfig.urls(s.peerUrls()).equals(member.peerUrls())));
+        .orElseGet(() ->
+            wantedNames().contains(member.name())
+                || specs.values().stream()
+                    .filter(EtcdSpec::present)
+                    .anyMatch(s -> MemberConfig.urls(s.peerUrls()).equals(member.peerUrls())));
   }
 
   /** Returns whether the member must be removed. */

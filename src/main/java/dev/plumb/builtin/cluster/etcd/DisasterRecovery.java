@@ -65,15 +65,14 @@ final class DisasterRecovery {
         .filter(
             h -> view.state(h).status().filter(s -> s.leader() != 0 && !s.learner()).isPresent())
         .findFirst()
-        .flatMap(
-            host ->
-                Refusals.refused(
-                    "Cluster still has a leader",
-                    """
-                    %s failed its health check but reports a leader, so the cluster may have a quorum, and a \
-                    rebuild would split it. Include all hosts in the run, and apply again in a few seconds.\
-                    """
-                        .formatted(view.spec(host).name())));
+        .flatMap(host ->
+            Refusals.refused(
+                "Cluster still has a leader",
+                """
+                %s failed its health check but reports a leader, so the cluster may have a quorum, and a \
+                rebuild would split it. Include all hosts in the run, and apply again in a few seconds.\
+                """
+                    .formatted(view.spec(host).name())));
   }
 
   private static Optional<ClusterPlan<HostState>> refuseIfIncomparable(ClusterView view) {
@@ -86,14 +85,12 @@ final class DisasterRecovery {
   private static Optional<ClusterPlan<HostState>> refuseIfAnotherIsAhead(
       ClusterView view, HostName chosen) {
     return aheadOf(view, chosen)
-        .flatMap(
-            host ->
-                Refusals.refused(
-                    "Another member has more recent data",
-                    ("\"recover_from\" names %s, but %s has a higher raft index. Rebuild"
-                            + " from that member. %s")
-                        .formatted(
-                            view.spec(chosen).name(), view.spec(host).name(), runbook(view))));
+        .flatMap(host ->
+            Refusals.refused(
+                "Another member has more recent data",
+                ("\"recover_from\" names %s, but %s has a higher raft index. Rebuild"
+                        + " from that member. %s")
+                    .formatted(view.spec(chosen).name(), view.spec(host).name(), runbook(view))));
   }
 
   private static Optional<ClusterPlan<HostState>> startAlone(ClusterView view, HostName chosen) {

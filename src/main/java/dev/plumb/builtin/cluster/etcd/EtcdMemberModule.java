@@ -96,19 +96,15 @@ public final class EtcdMemberModule
     result.put("endpoint", Value.text(spec.endpoint().value()));
     state
         .status()
-        .ifPresent(
-            answer -> {
-              result.put("cluster_id", Value.text(Etcdctl.hex(answer.ids().cluster())));
-              result.put("member_id", Value.text(Etcdctl.hex(answer.ids().member())));
-              result.put("leader", Value.bool(answer.leader() == answer.ids().member()));
-              result.put(
-                  "members",
-                  Value.texts(
-                      answer.members().stream()
-                          .map(HostState.Member::displayName)
-                          .sorted()
-                          .toList()));
-            });
+        .ifPresent(answer -> {
+          result.put("cluster_id", Value.text(Etcdctl.hex(answer.ids().cluster())));
+          result.put("member_id", Value.text(Etcdctl.hex(answer.ids().member())));
+          result.put("leader", Value.bool(answer.leader() == answer.ids().member()));
+          result.put(
+              "members",
+              Value.texts(
+                  answer.members().stream().map(HostState.Member::displayName).sorted().toList()));
+        });
     return result;
   }
 

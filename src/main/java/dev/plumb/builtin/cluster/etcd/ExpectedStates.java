@@ -63,12 +63,11 @@ final class ExpectedStates {
   }
 
   private void updateHealthy(Consumer<Set<String>> change) {
-    updateStatuses(
-        s -> {
-          Set<String> healthy = new HashSet<>(s.healthy());
-          change.accept(healthy);
-          return s.with(s.members(), healthy, s.leader());
-        });
+    updateStatuses(s -> {
+      Set<String> healthy = new HashSet<>(s.healthy());
+      change.accept(healthy);
+      return s.with(s.members(), healthy, s.leader());
+    });
   }
 
   /** Records that the cluster has no leader if the member was it. */
@@ -178,11 +177,9 @@ final class ExpectedStates {
     }
     List<Member> members = new ArrayList<>(view.members());
     if (members.isEmpty()) {
-      voters.forEach(
-          (name, urls) ->
-              members.add(
-                  new Member(
-                      ids.getOrDefault(name, idFor(urls)), name, urls, clients(name), false)));
+      voters.forEach((name, urls) ->
+          members.add(
+              new Member(ids.getOrDefault(name, idFor(urls)), name, urls, clients(name), false)));
     }
     updateStatuses(s -> s.with(members, healthy, s.leader()));
   }

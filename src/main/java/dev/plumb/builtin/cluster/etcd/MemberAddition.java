@@ -46,12 +46,11 @@ final class MemberAddition {
         .filter(host -> !view.states().containsKey(host) && view.spec(host).present())
         .filter(host -> view.members().stream().noneMatch(m -> isMember(view.spec(host), m)))
         .findFirst()
-        .flatMap(
-            host ->
-                Refusals.failed(
-                    "Host of new member was not probed",
-                    "%s is to be added to the cluster, but its host %s was not probed."
-                        .formatted(view.spec(host).name(), host)));
+        .flatMap(host ->
+            Refusals.failed(
+                "Host of new member was not probed",
+                "%s is to be added to the cluster, but its host %s was not probed."
+                    .formatted(view.spec(host).name(), host)));
   }
 
   private static boolean isMember(EtcdSpec spec, Member member) {

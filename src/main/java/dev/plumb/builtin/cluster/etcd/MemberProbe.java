@@ -63,22 +63,20 @@ final class MemberProbe {
 
   private static Probe<HostState> unit(EtcdSpec spec) {
     return ServiceState.probe(UnitName.of(spec.service()))
-        .map(
-            unit ->
-                HostState.ofUnit(
-                    unit.running() || unit.active().equals("activating"),
-                    unit.enabled(),
-                    unit.needsReload()));
+        .map(unit ->
+            HostState.ofUnit(
+                unit.running() || unit.active().equals("activating"),
+                unit.enabled(),
+                unit.needsReload()));
   }
 
   private static Probe<Optional<String>> text(RemotePath path) {
     return TextFile.probe(path)
-        .map(
-            file ->
-                switch (file) {
-                  case TextFile.Missing _ -> Optional.empty();
-                  case TextFile.Present(Bytes bytes) -> Optional.of(bytes.utf8());
-                });
+        .map(file ->
+            switch (file) {
+              case TextFile.Missing _ -> Optional.empty();
+              case TextFile.Present(Bytes bytes) -> Optional.of(bytes.utf8());
+            });
   }
 
   static String output(Exec.Exited ended) {

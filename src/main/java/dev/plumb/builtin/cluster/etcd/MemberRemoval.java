@@ -22,13 +22,12 @@ final class MemberRemoval {
         .filter(view::isSurplus)
         .filter(member -> member.learner() || !member.started() || !view.alive(member))
         .findFirst()
-        .flatMap(
-            member -> {
-              RoundBuilder round = new RoundBuilder(view);
-              round.remove(view.commandHost(), member);
-              retire(view, round, member);
-              return round.plan();
-            });
+        .flatMap(member -> {
+          RoundBuilder round = new RoundBuilder(view);
+          round.remove(view.commandHost(), member);
+          retire(view, round, member);
+          return round.plan();
+        });
   }
 
   /** Removes a member that lost its data, so that it can be added again. */
@@ -98,10 +97,9 @@ final class MemberRemoval {
     RoundBuilder round = new RoundBuilder(view);
     if (member.id() == view.quorumStatus().leader()) {
       view.hostOf(member)
-          .ifPresent(
-              host ->
-                  RollingUpdate.nextLeader(view, member)
-                      .ifPresent(heir -> round.moveLeader(host, heir)));
+          .ifPresent(host ->
+              RollingUpdate.nextLeader(view, member)
+                  .ifPresent(heir -> round.moveLeader(host, heir)));
     }
     round.remove(helper.get(), member);
     retire(view, round, member);
@@ -171,18 +169,16 @@ final class MemberRemoval {
   /** Names the members that stay although no host is declared for them, and that do not run. */
   static Stream<Diagnostic> warnings(ClusterView view) {
     return view.members().stream()
-        .filter(
-            member ->
-                view.hasQuorum()
-                    && !view.isWanted(member)
-                    && !view.isSurplus(member)
-                    && !(member.started() && view.alive(member)))
-        .map(
-            member ->
-                Diagnostic.warning(
-                    "Unlisted member does not run",
-                    Place.NONE,
-                    "etcd has the member %s, which does not answer. To remove it, set:\n    prune: true (in the cluster's playbooks: -e etcd_prune=true)"
-                        .formatted(member.displayName())));
+        .filter(member ->
+            view.hasQuorum()
+                && !view.isWanted(member)
+                && !view.isSurplus(member)
+                && !(member.started() && view.alive(member)))
+        .map(member ->
+            Diagnostic.warning(
+                "Unlisted member does not run",
+                Place.NONE,
+                "etcd has the member %s, which does not answer. To remove it, set:\n    prune: true (in the cluster's playbooks: -e etcd_prune=true)"
+                    .formatted(member.displayName())));
   }
 }

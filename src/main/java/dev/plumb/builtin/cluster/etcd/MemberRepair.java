@@ -48,10 +48,9 @@ final class MemberRepair {
    */
   static Optional<ClusterPlan<HostState>> lostLog(ClusterView view) {
     return view.wanted().stream()
-        .filter(
-            host ->
-                view.state(host).data() instanceof HostState.Data.LostLog
-                    || (view.state(host).hasData() && view.state(host).journal().showsDamage()))
+        .filter(host ->
+            view.state(host).data() instanceof HostState.Data.LostLog
+                || (view.state(host).hasData() && view.state(host).journal().showsDamage()))
         .filter(host -> view.memberOf(host).filter(view::alive).isEmpty())
         .findFirst()
         .flatMap(host -> new RoundBuilder(view).stop(host).moveDataAside(host).plan());
@@ -98,9 +97,10 @@ final class MemberRepair {
 
   static String advice(EtcdSpec spec) {
     return """
-        Check that the other members reach it, and that its disk has space. If it hangs, run on the host: systemctl restart %s
-        Another process may hold its ports or files: "ss -ltnp" and "lslocks" list them.
-        If its data is damaged and the other members are healthy, stop it, move %s away and apply again: the member then rejoins."""
+    Check that the other members reach it, and that its disk has space. If it hangs, run on the host: systemctl restart %s
+    Another process may hold its ports or files: "ss -ltnp" and "lslocks" list them.
+    If its data is damaged and the other members are healthy, stop it, move %s away and apply again: the member then rejoins.\
+    """
         .formatted(spec.service(), spec.dataDir());
   }
 
@@ -109,13 +109,12 @@ final class MemberRepair {
     return view.wanted().stream()
         .filter(host -> view.state(host).active() && view.state(host).hasData())
         .filter(host -> view.memberOf(host).filter(view::alive).isEmpty())
-        .map(
-            host ->
-                Diagnostic.warning(
-                    "Member is not healthy",
-                    Place.NONE,
-                    "etcd on %s runs, but does not answer with a quorum.%s"
-                        .formatted(host, view.state(host).journal().quoted())))
+        .map(host ->
+            Diagnostic.warning(
+                "Member is not healthy",
+                Place.NONE,
+                "etcd on %s runs, but does not answer with a quorum.%s"
+                    .formatted(host, view.state(host).journal().quoted())))
         .toList();
   }
 

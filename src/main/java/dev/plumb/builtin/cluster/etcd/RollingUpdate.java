@@ -85,11 +85,8 @@ final class RollingUpdate {
   static Optional<ClusterPlan<HostState>> move(ClusterView view) {
     Optional<HostName> next =
         restartOrder(view).stream()
-            .filter(
-                host ->
-                    view.memberOf(host)
-                        .filter(member -> view.peerUrlsDiffer(host, member))
-                        .isPresent())
+            .filter(host ->
+                view.memberOf(host).filter(member -> view.peerUrlsDiffer(host, member)).isPresent())
             .findFirst();
     if (next.isEmpty() || moreComeFirst(view)) {
       return Optional.empty();

@@ -40,10 +40,9 @@ final class AgentIdentity {
       // The agent exited because of the flags in its file. If the declared ones differ from those,
       // they may match its disk; if not, it exits again without harm.
       return PARTS.stream()
-              .allMatch(
-                  part ->
-                      MesosValue.same(
-                          part, declared.getOrDefault(part, ""), wanted.getOrDefault(part, "")))
+              .allMatch(part ->
+                  MesosValue.same(
+                      part, declared.getOrDefault(part, ""), wanted.getOrDefault(part, "")))
           ? Optional.of(UNKNOWN_PART)
           : Optional.empty();
     }
@@ -54,17 +53,14 @@ final class AgentIdentity {
     boolean additive =
         "additive".equals(wanted.get("reconfiguration_policy")) && !isOld(found.version());
     return PARTS.stream()
-        .filter(
-            part -> {
-              String before = had.getOrDefault(part, "");
-              String after = wanted.getOrDefault(part, "");
-              return !(MesosValue.same(part, before, after)
-                  || (additive && adds(part, before, after)));
-            })
-        .map(
-            part ->
-                new RollingMember.RestartReason(
-                    part, had.getOrDefault(part, "not set"), wanted.getOrDefault(part, "not set")))
+        .filter(part -> {
+          String before = had.getOrDefault(part, "");
+          String after = wanted.getOrDefault(part, "");
+          return !(MesosValue.same(part, before, after) || (additive && adds(part, before, after)));
+        })
+        .map(part ->
+            new RollingMember.RestartReason(
+                part, had.getOrDefault(part, "not set"), wanted.getOrDefault(part, "not set")))
         .findFirst();
   }
 
@@ -88,15 +84,14 @@ final class AgentIdentity {
     }
     Map<String, String> now = pairs(after);
     return pairs(before).entrySet().stream()
-        .allMatch(
-            was -> {
-              String is = now.getOrDefault(was.getKey(), "");
-              boolean scalars = isNumber(was.getValue()) && isNumber(is);
-              return is.equals(was.getValue())
-                  || (part.equals("resources")
-                      && scalars
-                      && Double.parseDouble(is) >= Double.parseDouble(was.getValue()));
-            });
+        .allMatch(was -> {
+          String is = now.getOrDefault(was.getKey(), "");
+          boolean scalars = isNumber(was.getValue()) && isNumber(is);
+          return is.equals(was.getValue())
+              || (part.equals("resources")
+                  && scalars
+                  && Double.parseDouble(is) >= Double.parseDouble(was.getValue()));
+        });
   }
 
   private static boolean isNumber(String text) {

@@ -138,22 +138,18 @@ public final class MesosAgentModule
         daemon.running()
             ? found
                 .flags()
-                .flatMap(
-                    flags ->
-                        spec.desiredFlags()
-                            .firstDifference(flags, daemon.text(spec.settingsFile())))
-                .or(
-                    () ->
-                        daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore))
+                .flatMap(flags ->
+                    spec.desiredFlags().firstDifference(flags, daemon.text(spec.settingsFile())))
+                .or(() ->
+                    daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore))
                 // An agent that exits again and again counts as running in between.
                 .or(() -> newId)
                 .or(() -> AgentIdentity.ifExiting(found))
                 .or(() -> RollingMember.RestartReason.ifHanging(found.hangs()))
-                .or(
-                    () ->
-                        spec.desiredFlags()
-                            .firstDifferenceInFile(daemon.text(spec.settingsFile()))
-                            .filter(_ -> found.flags().isEmpty()))
+                .or(() ->
+                    spec.desiredFlags()
+                        .firstDifferenceInFile(daemon.text(spec.settingsFile()))
+                        .filter(_ -> found.flags().isEmpty()))
             : Optional.empty();
     return new RollingMember<>(
         host,

@@ -72,16 +72,15 @@ record MesosAgentSpec(
   MesosAgentSpec {
     resources = resources.filter(text -> !text.isBlank());
     attributes = new TreeMap<>(attributes);
-    attributes.forEach(
-        (name, value) -> {
-          if (!name.matches("[\\w-]+")
-              || !value.matches("[\\w/.-]+|\\[[0-9]+-[0-9]+(, ?[0-9]+-[0-9]+)*\\]")) {
-            throw new IllegalArgumentException(
-                "must have \"attributes\" of letters, digits and _ / . -, or ranges such as [1-9],"
-                    + " but one"
-                    + " was \"%s:%s\"".formatted(name, value));
-          }
-        });
+    attributes.forEach((name, value) -> {
+      if (!name.matches("[\\w-]+")
+          || !value.matches("[\\w/.-]+|\\[[0-9]+-[0-9]+(, ?[0-9]+-[0-9]+)*\\]")) {
+        throw new IllegalArgumentException(
+            "must have \"attributes\" of letters, digits and _ / . -, or ranges such as [1-9],"
+                + " but one"
+                + " was \"%s:%s\"".formatted(name, value));
+      }
+    });
   }
 
   MesosFlags desiredFlags() {

@@ -57,22 +57,19 @@ record MesosApi(String address, Optional<RemotePath> loginFile) {
   /** Probes the metrics; empty without an answer. */
   Probe<Map<String, BigDecimal>> metrics() {
     return json("/metrics/snapshot")
-        .map(
-            answer -> {
-              Map<String, BigDecimal> metrics = new TreeMap<>();
-              answer.ifPresent(
-                  object ->
-                      object
-                          .json()
-                          .map()
-                          .forEach(
-                              (name, value) -> {
-                                if (value instanceof Value.Num number) {
-                                  metrics.put(name, number.number());
-                                }
-                              }));
-              return metrics;
-            });
+        .map(answer -> {
+          Map<String, BigDecimal> metrics = new TreeMap<>();
+          answer.ifPresent(object ->
+              object
+                  .json()
+                  .map()
+                  .forEach((name, value) -> {
+                    if (value instanceof Value.Num number) {
+                      metrics.put(name, number.number());
+                    }
+                  }));
+          return metrics;
+        });
   }
 
   /** Probes the version; empty without an answer. */

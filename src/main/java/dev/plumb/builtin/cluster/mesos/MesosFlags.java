@@ -17,15 +17,14 @@ record MesosFlags(Map<String, String> values) {
 
   MesosFlags {
     values = Collections.unmodifiableMap(new TreeMap<>(values));
-    values.forEach(
-        (name, value) -> {
-          if (!name.matches("[a-z][a-z0-9_]*") || value.contains("\n")) {
-            throw new IllegalArgumentException(
-                "must have flags with names in lower case, such as quorum, and values of one line,"
-                    + " but"
-                    + " one was \"%s\": \"%s\"".formatted(name, value));
-          }
-        });
+    values.forEach((name, value) -> {
+      if (!name.matches("[a-z][a-z0-9_]*") || value.contains("\n")) {
+        throw new IllegalArgumentException(
+            "must have flags with names in lower case, such as quorum, and values of one line,"
+                + " but"
+                + " one was \"%s\": \"%s\"".formatted(name, value));
+      }
+    });
   }
 
   /** Returns the text of the file. Flags on the command line would override it. */
@@ -48,11 +47,10 @@ record MesosFlags(Map<String, String> values) {
     text.lines()
         .filter(line -> line.matches("MESOS_[A-Z0-9_]+=.*"))
         .map(line -> line.substring(6).split("=", 2))
-        .forEach(
-            pair ->
-                found.put(
-                    pair[0].toLowerCase(Locale.ROOT),
-                    pair[1].replaceAll("^\"(.*)\"$", "$1").replaceAll("\\\\(.)", "$1")));
+        .forEach(pair ->
+            found.put(
+                pair[0].toLowerCase(Locale.ROOT),
+                pair[1].replaceAll("^\"(.*)\"$", "$1").replaceAll("\\\\(.)", "$1")));
     return found;
   }
 
@@ -70,24 +68,21 @@ record MesosFlags(Map<String, String> values) {
     Optional<RollingMember.RestartReason> other =
         values.entrySet().stream()
             .filter(e -> !MesosValue.same(e.getKey(), found.apply(e.getKey()), e.getValue()))
-            .map(
-                e ->
-                    new RollingMember.RestartReason(
-                        e.getKey(),
-                        found.apply(e.getKey()).isEmpty() ? "not set" : found.apply(e.getKey()),
-                        e.getValue()))
+            .map(e ->
+                new RollingMember.RestartReason(
+                    e.getKey(),
+                    found.apply(e.getKey()).isEmpty() ? "not set" : found.apply(e.getKey()),
+                    e.getValue()))
             .findFirst();
-    return other.or(
-        () ->
-            inFile.entrySet().stream()
-                .filter(e -> !values.containsKey(e.getKey()))
-                .filter(
-                    e ->
-                        isJson(e.getValue())
-                            || MesosValue.same(
-                                e.getKey(), effective.getOrDefault(e.getKey(), ""), e.getValue()))
-                .map(e -> new RollingMember.RestartReason(e.getKey(), e.getValue(), "not set"))
-                .findFirst());
+    return other.or(() ->
+        inFile.entrySet().stream()
+            .filter(e -> !values.containsKey(e.getKey()))
+            .filter(e ->
+                isJson(e.getValue())
+                    || MesosValue.same(
+                        e.getKey(), effective.getOrDefault(e.getKey(), ""), e.getValue()))
+            .map(e -> new RollingMember.RestartReason(e.getKey(), e.getValue(), "not set"))
+            .findFirst());
   }
 
   /**

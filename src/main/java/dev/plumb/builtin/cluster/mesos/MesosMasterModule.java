@@ -63,10 +63,8 @@ public final class MesosMasterModule
     int quorum(MesosMasterSpec spec) {
       return flags
           .flatMap(f -> Optional.ofNullable(f.get("quorum")))
-          .or(
-              () ->
-                  Optional.ofNullable(
-                      MesosFlags.parse(daemon.text(spec.settingsFile())).get("quorum")))
+          .or(() ->
+              Optional.ofNullable(MesosFlags.parse(daemon.text(spec.settingsFile())).get("quorum")))
           .filter(q -> q.matches("\\d{1,3}"))
           .map(Integer::parseInt)
           .orElse(spec.majority());
@@ -213,19 +211,15 @@ public final class MesosMasterModule
             ? Optional.empty()
             : found
                 .flags()
-                .flatMap(
-                    flags ->
-                        spec.desiredFlags()
-                            .firstDifference(flags, daemon.text(spec.settingsFile())))
-                .or(
-                    () ->
-                        daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore))
+                .flatMap(flags ->
+                    spec.desiredFlags().firstDifference(flags, daemon.text(spec.settingsFile())))
+                .or(() ->
+                    daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore))
                 .or(() -> RollingMember.RestartReason.ifHanging(found.hangs()))
-                .or(
-                    () ->
-                        spec.desiredFlags()
-                            .firstDifferenceInFile(daemon.text(spec.settingsFile()))
-                            .filter(_ -> quorate && found.flags().isEmpty()));
+                .or(() ->
+                    spec.desiredFlags()
+                        .firstDifferenceInFile(daemon.text(spec.settingsFile()))
+                        .filter(_ -> quorate && found.flags().isEmpty()));
     Map<String, BigDecimal> served = new TreeMap<>(found.metrics());
     served.put(RECOVERED, BigDecimal.ONE);
     served.put(ELECTED, BigDecimal.ZERO);

@@ -22,16 +22,15 @@ record AccessChecks(PreflightFindings problems, PreflightFindings warnings) {
     SourceChecks sources = new SourceChecks(specs, found);
     int rounds = ports.rounds();
     Map<HostName, Probe<ObservedHost>> probes = new TreeMap<>();
-    found.forEach(
-        (host, is) -> {
-          if (is.trials().rounds() < rounds) {
-            Probe<AccessResults> next = ports.probe(host, is.trials());
-            if (is.trials().rounds() == 0) {
-              next = next.and(sources.probe(host, is), AccessResults::withSources);
-            }
-            probes.put(host, next.map(is::with));
-          }
-        });
+    found.forEach((host, is) -> {
+      if (is.trials().rounds() < rounds) {
+        Probe<AccessResults> next = ports.probe(host, is.trials());
+        if (is.trials().rounds() == 0) {
+          next = next.and(sources.probe(host, is), AccessResults::withSources);
+        }
+        probes.put(host, next.map(is::with));
+      }
+    });
     return probes;
   }
 
@@ -39,10 +38,8 @@ record AccessChecks(PreflightFindings problems, PreflightFindings warnings) {
     AccessChecks checks = new AccessChecks(new PreflightFindings(), new PreflightFindings());
     boolean exists =
         found.entrySet().stream()
-            .anyMatch(
-                one ->
-                    one.getValue()
-                        .belongsToCluster(Objects.requireNonNull(specs.get(one.getKey()))));
+            .anyMatch(one ->
+                one.getValue().belongsToCluster(Objects.requireNonNull(specs.get(one.getKey()))));
     PreflightFindings doubts =
         !exists && specs.values().stream().anyMatch(PreflightSpec::strict)
             ? checks.problems

@@ -29,13 +29,12 @@ record HostClock(long seconds, boolean isConfirmed) {
     Map<HostName, Probe<ObservedHost>> probes = new TreeMap<>();
     if (problem(specs, found).isPresent()
         && found.values().stream().noneMatch(host -> host.clock().isConfirmed())) {
-      found.forEach(
-          (name, host) ->
-              probes.put(
-                  name,
-                  Probe.output("date", "+%s")
-                      .flatMap(text -> read(text.strip(), true))
-                      .map(host::with)));
+      found.forEach((name, host) ->
+          probes.put(
+              name,
+              Probe.output("date", "+%s")
+                  .flatMap(text -> read(text.strip(), true))
+                  .map(host::with)));
     }
     return probes;
   }

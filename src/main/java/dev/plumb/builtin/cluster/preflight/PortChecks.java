@@ -113,10 +113,9 @@ final class PortChecks {
 
   private List<HostName> neighbours(HostName host) {
     return spec(host).withoutRouter().stream()
-        .flatMap(
-            group ->
-                found.keySet().stream()
-                    .filter(other -> !other.equals(host) && spec(other).groups().contains(group)))
+        .flatMap(group ->
+            found.keySet().stream()
+                .filter(other -> !other.equals(host) && spec(other).groups().contains(group)))
         .toList();
   }
 
@@ -215,27 +214,26 @@ final class PortChecks {
   }
 
   void report(PreflightFindings problems, PreflightFindings warnings) {
-    found.forEach(
-        (host, is) -> {
-          is.trials()
-              .untested()
-              .ifPresent(
-                  why -> warnings.add(host, "its ways to the other hosts were not tested: " + why));
-          reportConnections(host, problems);
-          sizedWay(host).ifPresent(way -> reportSize(way, warnings));
-          for (int i = 0; i + 1 < is.trials().strayDatagrams().size(); i++) {
-            reportDatagrams(host, is.trials().strayDatagrams(), i, problems);
-          }
-          List<String> routed = is.trials().routed();
-          if (!routed.isEmpty()) {
-            problems.add(
-                host,
-                ("it reaches %s through a router, which drops the packets of containers. Set"
-                        + " \"calico_ipip: always\", and allow IP protocol 4 between the hosts. If your"
-                        + " routers have routes to the containers, set \"calico_routed: true\" instead.")
-                    .formatted(String.join(", ", routed)));
-          }
-        });
+    found.forEach((host, is) -> {
+      is.trials()
+          .untested()
+          .ifPresent(
+              why -> warnings.add(host, "its ways to the other hosts were not tested: " + why));
+      reportConnections(host, problems);
+      sizedWay(host).ifPresent(way -> reportSize(way, warnings));
+      for (int i = 0; i + 1 < is.trials().strayDatagrams().size(); i++) {
+        reportDatagrams(host, is.trials().strayDatagrams(), i, problems);
+      }
+      List<String> routed = is.trials().routed();
+      if (!routed.isEmpty()) {
+        problems.add(
+            host,
+            ("it reaches %s through a router, which drops the packets of containers. Set"
+                    + " \"calico_ipip: always\", and allow IP protocol 4 between the hosts. If your"
+                    + " routers have routes to the containers, set \"calico_routed: true\" instead.")
+                .formatted(String.join(", ", routed)));
+      }
+    });
   }
 
   /** Only a warning: a filter may drop large pings and nothing else. */
@@ -261,21 +259,17 @@ final class PortChecks {
             .add(way.port());
       }
     }
-    ports.forEach(
-        (failure, closed) ->
-            problems.add(
-                failure.from(),
-                "TCP %s %s of %s (%s) cannot be reached: %s. %s"
-                    .formatted(
-                        closed.size() == 1 ? "port" : "ports",
-                        closed.stream()
-                            .sorted()
-                            .map(String::valueOf)
-                            .collect(Collectors.joining(", ")),
-                        to,
-                        failure.address(),
-                        failure.error(),
-                        REMEDY)));
+    ports.forEach((failure, closed) ->
+        problems.add(
+            failure.from(),
+            "TCP %s %s of %s (%s) cannot be reached: %s. %s"
+                .formatted(
+                    closed.size() == 1 ? "port" : "ports",
+                    closed.stream().sorted().map(String::valueOf).collect(Collectors.joining(", ")),
+                    to,
+                    failure.address(),
+                    failure.error(),
+                    REMEDY)));
   }
 
   /** Returns whether several ports are closed and none is open, which is reported already. */

@@ -84,29 +84,25 @@ final class PreflightChecks {
     Map<String, List<String>> hosts = new TreeMap<>();
     specs
         .keySet()
-        .forEach(
-            host ->
-                hosts.computeIfAbsent(what.apply(host), _ -> new ArrayList<>()).add(host.value()));
+        .forEach(host ->
+            hosts.computeIfAbsent(what.apply(host), _ -> new ArrayList<>()).add(host.value()));
     hosts.remove("");
-    hosts.forEach(
-        (value, names) -> {
-          if (names.size() > 1) {
-            findings.add(String.join(" and ", names) + " " + text.formatted(value));
-          }
-        });
+    hosts.forEach((value, names) -> {
+      if (names.size() > 1) {
+        findings.add(String.join(" and ", names) + " " + text.formatted(value));
+      }
+    });
   }
 
   private void checkHost(HostName host, PreflightSpec spec, ObservedHost is) {
     spec.problems().forEach(text -> findings.add(host, text));
     spec.address()
         .filter(address -> !is.addresses().contains(address))
-        .ifPresent(
-            address ->
-                findings.add(
-                    ("%s does not have the address %s at which the others are to reach it;"
-                            + " its addresses are %s. Set its cluster_address.")
-                        .formatted(
-                            host, address, String.join(", ", new TreeSet<>(is.addresses())))));
+        .ifPresent(address ->
+            findings.add(
+                ("%s does not have the address %s at which the others are to reach it;"
+                        + " its addresses are %s. Set its cluster_address.")
+                    .formatted(host, address, String.join(", ", new TreeSet<>(is.addresses())))));
     for (PortHolder holder : is.ports()) {
       String unit = spec.ports().getOrDefault(holder.port(), "");
       if (!holder.isUnit(unit)) {
@@ -117,42 +113,36 @@ final class PreflightChecks {
       }
     }
     is.packages()
-        .forEach(
-            (name, version) -> {
-              if (is.knowsVersionOf(name)) {
-                checkPackage(host, spec, name, version);
-              }
-            });
+        .forEach((name, version) -> {
+          if (is.knowsVersionOf(name)) {
+            checkPackage(host, spec, name, version);
+          }
+        });
     is.missingKernelFeatures()
-        .forEach(
-            name ->
-                findings.add(
-                    host,
-                    (name.startsWith("cgroup/") ? NO_CGROUP_V1 : NO_KERNEL_FEATURE)
-                        .formatted(name.replaceFirst("^cgroup/", ""))));
+        .forEach(name ->
+            findings.add(
+                host,
+                (name.startsWith("cgroup/") ? NO_CGROUP_V1 : NO_KERNEL_FEATURE)
+                    .formatted(name.replaceFirst("^cgroup/", ""))));
     spec.space()
-        .forEach(
-            (folder, wanted) -> {
-              long free = is.freeMebibytes().getOrDefault(folder, -1L);
-              if (free >= 0 && free < wanted) {
-                findings.add(
-                    host,
-                    "%d MiB are free in %s, but %d MiB are needed. Free some space."
-                        .formatted(free, folder, wanted));
-              }
-            });
+        .forEach((folder, wanted) -> {
+          long free = is.freeMebibytes().getOrDefault(folder, -1L);
+          if (free >= 0 && free < wanted) {
+            findings.add(
+                host,
+                "%d MiB are free in %s, but %d MiB are needed. Free some space."
+                    .formatted(free, folder, wanted));
+          }
+        });
     is.unreachable()
-        .forEach(
-            (url, error) ->
-                findings.add(
-                    host,
-                    ("%s is needed but cannot be reached: %s. Make it reachable or set"
-                            + " another URL.")
-                        .formatted(
-                            url,
-                            error.isEmpty()
-                                ? "no answer"
-                                : error.replaceAll(" after \\d+ ms", ""))));
+        .forEach((url, error) ->
+            findings.add(
+                host,
+                ("%s is needed but cannot be reached: %s. Make it reachable or set"
+                        + " another URL.")
+                    .formatted(
+                        url,
+                        error.isEmpty() ? "no answer" : error.replaceAll(" after \\d+ ms", ""))));
   }
 
   private void checkPackage(HostName host, PreflightSpec spec, String name, String version) {

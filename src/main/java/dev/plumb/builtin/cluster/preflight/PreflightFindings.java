@@ -26,11 +26,10 @@ final class PreflightFindings {
 
   List<String> lines() {
     return hostsByText.entrySet().stream()
-        .map(
-            entry ->
-                entry.getValue().isEmpty()
-                    ? entry.getKey()
-                    : String.join(", ", entry.getValue()) + ": " + entry.getKey())
+        .map(entry ->
+            entry.getValue().isEmpty()
+                ? entry.getKey()
+                : String.join(", ", entry.getValue()) + ": " + entry.getKey())
         .toList();
   }
 }

@@ -103,28 +103,27 @@ final class PreflightProbe {
       }
     }
     return HostClock.read(one.getOrDefault("clock", ""), false)
-        .map(
-            clock ->
-                new ObservedHost(
-                    one.getOrDefault("hostname", ""),
-                    clock,
-                    addresses,
-                    ports,
-                    packages,
-                    lacks,
-                    space,
-                    unreachable,
-                    new HostSystem(
-                        one.getOrDefault("distribution", ""),
-                        one.getOrDefault("release", ""),
-                        one.getOrDefault("architecture", ""),
-                        conflicts,
-                        sysctl,
-                        filters),
-                    new HostNetwork(links, listening, admitted),
-                    missing,
-                    one.containsKey("marked"),
-                    AccessResults.NONE));
+        .map(clock ->
+            new ObservedHost(
+                one.getOrDefault("hostname", ""),
+                clock,
+                addresses,
+                ports,
+                packages,
+                lacks,
+                space,
+                unreachable,
+                new HostSystem(
+                    one.getOrDefault("distribution", ""),
+                    one.getOrDefault("release", ""),
+                    one.getOrDefault("architecture", ""),
+                    conflicts,
+                    sysctl,
+                    filters),
+                new HostNetwork(links, listening, admitted),
+                missing,
+                one.containsKey("marked"),
+                AccessResults.NONE));
   }
 
   private static PortHolder parseHolder(String port, String rest) {

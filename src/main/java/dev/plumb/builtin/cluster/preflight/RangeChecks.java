@@ -37,41 +37,39 @@ final class RangeChecks {
             .filter(range -> !(exists && range.swarmPool()))
             .forEach(range -> parse(range.cidr()).ifPresent(cidr -> ranges.put(range, cidr)));
     List<Map.Entry<Range, IpNetwork>> earlier = new ArrayList<>();
-    ranges.forEach(
-        (range, cidr) -> {
-          IpNetwork used =
-              range.swarmPool()
-                  ? new IpNetwork(
-                      cidr.network().address(), Math.max(cidr.prefix(), SWARM_PREFIX), cidr.bits())
-                  : cidr;
-          for (Map.Entry<Range, IpNetwork> other : earlier) {
-            if (overlap(other.getValue(), used)) {
-              problems.add(
-                  "%s overlaps %s. Choose another range for one of them."
-                      .formatted(
-                          describe(other.getKey()),
-                          range.swarmPool()
-                              ? "the swarm's ingress network, the start of " + describe(range)
-                              : describe(range)));
-            }
-          }
-          earlier.add(Map.entry(range, used));
-          List<HostName> inside =
-              specs.entrySet().stream()
-                  .filter(one -> isInside(one.getValue().address(), cidr))
-                  .map(Map.Entry::getKey)
-                  .sorted()
-                  .toList();
-          if (!inside.isEmpty() && !range.swarmPool()) {
-            problems.add(
-                ("%s contains the addresses of %s, so containers cannot reach these hosts and can"
-                        + " get their addresses. Choose a range that the hosts do not use.")
-                    .formatted(describe(range), HostName.join(inside)));
-          } else {
-            new TreeMap<>(found)
-                .forEach((host, is) -> reportLinks(host, is, range, cidr, warnings));
-          }
-        });
+    ranges.forEach((range, cidr) -> {
+      IpNetwork used =
+          range.swarmPool()
+              ? new IpNetwork(
+                  cidr.network().address(), Math.max(cidr.prefix(), SWARM_PREFIX), cidr.bits())
+              : cidr;
+      for (Map.Entry<Range, IpNetwork> other : earlier) {
+        if (overlap(other.getValue(), used)) {
+          problems.add(
+              "%s overlaps %s. Choose another range for one of them."
+                  .formatted(
+                      describe(other.getKey()),
+                      range.swarmPool()
+                          ? "the swarm's ingress network, the start of " + describe(range)
+                          : describe(range)));
+        }
+      }
+      earlier.add(Map.entry(range, used));
+      List<HostName> inside =
+          specs.entrySet().stream()
+              .filter(one -> isInside(one.getValue().address(), cidr))
+              .map(Map.Entry::getKey)
+              .sorted()
+              .toList();
+      if (!inside.isEmpty() && !range.swarmPool()) {
+        problems.add(
+            ("%s contains the addresses of %s, so containers cannot reach these hosts and can"
+                    + " get their addresses. Choose a range that the hosts do not use.")
+                .formatted(describe(range), HostName.join(inside)));
+      } else {
+        new TreeMap<>(found).forEach((host, is) -> reportLinks(host, is, range, cidr, warnings));
+      }
+    });
   }
 
   private static void reportLinks(

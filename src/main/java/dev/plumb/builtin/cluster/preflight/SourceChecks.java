@@ -109,10 +109,8 @@ final class SourceChecks {
     SortedMap<HostName, ObservedHost> creators = new TreeMap<>(found);
     creators
         .keySet()
-        .removeIf(
-            host ->
-                spec(host).creates().stream()
-                    .noneMatch(one -> one.image().equals(creation.image())));
+        .removeIf(host ->
+            spec(host).creates().stream().noneMatch(one -> one.image().equals(creation.image())));
     return creators;
   }
 
@@ -147,11 +145,10 @@ final class SourceChecks {
   }
 
   void report(PreflightFindings problems) {
-    found.forEach(
-        (host, is) ->
-            is.trials()
-                .sources()
-                .forEach((source, error) -> problems.add(host, describe(host, source, error))));
+    found.forEach((host, is) ->
+        is.trials()
+            .sources()
+            .forEach((source, error) -> problems.add(host, describe(host, source, error))));
   }
 
   private String describe(HostName host, String source, String error) {
@@ -172,9 +169,8 @@ final class SourceChecks {
           spec(host).creates().stream()
               .filter(creation -> creation.input().equals(name) && failsOnCreator(creation))
               .findFirst()
-              .map(
-                  creation ->
-                      "the image %s needs %s, which %s.".formatted(creation.image(), name, error))
+              .map(creation ->
+                  "the image %s needs %s, which %s.".formatted(creation.image(), name, error))
               .orElse("");
     };
   }

@@ -63,13 +63,11 @@ public final class HttpProxyModule
             ResourceUse.of(Resource.of("proxy", spec.api()), true).with("arguments", spec));
     return spec.unit()
         .map(UnitName::of)
-        .map(
-            unit ->
-                routes
-                    .with(ResourceUse.of(Resource.of(Resource.RUNNING_SERVICE, unit), true))
-                    .with(
-                        PathUse.Access.READS,
-                        Stream.of(RemotePath.of("/etc/systemd/system/" + unit))))
+        .map(unit ->
+            routes
+                .with(ResourceUse.of(Resource.of(Resource.RUNNING_SERVICE, unit), true))
+                .with(
+                    PathUse.Access.READS, Stream.of(RemotePath.of("/etc/systemd/system/" + unit))))
         .orElse(routes);
   }
 
@@ -99,13 +97,12 @@ public final class HttpProxyModule
       Map<String, String> targets = new TreeMap<>();
       routes
           .map()
-          .forEach(
-              (path, route) ->
-                  targets.put(
-                      path,
-                      route instanceof Value.Entries r
-                          ? r.get("target").map(Value::toString).orElse("")
-                          : ""));
+          .forEach((path, route) ->
+              targets.put(
+                  path,
+                  route instanceof Value.Entries r
+                      ? r.get("target").map(Value::toString).orElse("")
+                      : ""));
       return Reading.of(new ProxyState.Routes(targets));
     }
     return Reading.unreadable(
@@ -161,22 +158,18 @@ public final class HttpProxyModule
   private static List<Change> changes(HttpProxySpec spec, Map<String, String> targets) {
     List<Change> changes = new ArrayList<>();
     spec.desiredRoutes()
-        .forEach(
-            (path, target) -> {
-              String now = targets.getOrDefault(path, "absent");
-              if (!now.equals(target)) {
-                changes.add(
-                    Change.of("route " + path, now, target, ProxyApi.add(spec, path, target)));
-              }
-            });
+        .forEach((path, target) -> {
+          String now = targets.getOrDefault(path, "absent");
+          if (!now.equals(target)) {
+            changes.add(Change.of("route " + path, now, target, ProxyApi.add(spec, path, target)));
+          }
+        });
     if (spec.exclusive()) {
-      targets.forEach(
-          (path, target) -> {
-            if (!spec.desiredRoutes().containsKey(path)) {
-              changes.add(
-                  Change.of("route " + path, target, "absent", ProxyApi.remove(spec, path)));
-            }
-          });
+      targets.forEach((path, target) -> {
+        if (!spec.desiredRoutes().containsKey(path)) {
+          changes.add(Change.of("route " + path, target, "absent", ProxyApi.remove(spec, path)));
+        }
+      });
     }
     return changes;
   }

@@ -65,13 +65,10 @@ record HttpProxySpec(
     routes.keySet().stream()
         .filter(path -> !path.matches("/[\\w.~/%+-]*"))
         .findFirst()
-        .ifPresent(
-            path -> {
-              throw new IllegalArgumentException(
-                  "must have routes by their paths such as \"/docs\", but one was \""
-                      + path
-                      + "\"");
-            });
+        .ifPresent(path -> {
+          throw new IllegalArgumentException(
+              "must have routes by their paths such as \"/docs\", but one was \"" + path + "\"");
+        });
     if (token.reveal().isBlank() || token.reveal().chars().anyMatch(c -> c < ' ')) {
       throw new IllegalArgumentException("must have a \"token\" of one line that is not empty");
     }

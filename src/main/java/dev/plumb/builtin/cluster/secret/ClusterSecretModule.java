@@ -59,12 +59,11 @@ public final class ClusterSecretModule
           "The argument \"value\" must be the same on all hosts of the task.");
     }
     SortedMap<HostName, Stored> stored = new TreeMap<>();
-    states.forEach(
-        (host, file) -> {
-          if (file instanceof Stored one) {
-            stored.put(host, one);
-          }
-        });
+    states.forEach((host, file) -> {
+      if (file instanceof Stored one) {
+        stored.put(host, one);
+      }
+    });
     Optional<Secret> declared = specs.values().iterator().next().value();
     if (declared.isPresent()) {
       return spread(specs, states, declared.get(), spec -> SecretFile.store(spec, declared.get()));

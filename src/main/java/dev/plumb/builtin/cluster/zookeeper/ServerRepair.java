@@ -45,9 +45,8 @@ record ServerRepair(
   Optional<ClusterPlan<ServerState>> setDamagedDataAside() {
     return states.keySet().stream()
         .sorted()
-        .filter(
-            host ->
-                state(host).hasData() && state(host).journal().showsDamage() && othersHoldData())
+        .filter(host ->
+            state(host).hasData() && state(host).journal().showsDamage() && othersHoldData())
         .findFirst()
         .map(this::setAside);
   }

@@ -93,13 +93,12 @@ public final class ZookeeperModule
     return new TreeMap<>(states)
         .entrySet().stream()
             .filter(one -> one.getValue().daemon().running() && !one.getValue().serves())
-            .map(
-                one ->
-                    Diagnostic.warning(
-                        "Server does not serve",
-                        Place.NONE,
-                        "ZooKeeper on %s runs, but does not serve.%s"
-                            .formatted(one.getKey(), one.getValue().journal().quoted())))
+            .map(one ->
+                Diagnostic.warning(
+                    "Server does not serve",
+                    Place.NONE,
+                    "ZooKeeper on %s runs, but does not serve.%s"
+                        .formatted(one.getKey(), one.getValue().journal().quoted())))
             .toList();
   }
 
@@ -175,10 +174,9 @@ public final class ZookeeperModule
     int needed = Math.min(majority, servers - 1);
     return repair
         .setDamagedDataAside()
-        .orElseGet(
-            () ->
-                repair.explained(
-                    new RollingRestart<>("ZooKeeper server", needed, members, states).plan()));
+        .orElseGet(() ->
+            repair.explained(
+                new RollingRestart<>("ZooKeeper server", needed, members, states).plan()));
   }
 
   private static RollingMember<ServerState> member(

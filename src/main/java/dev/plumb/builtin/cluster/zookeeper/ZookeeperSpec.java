@@ -101,10 +101,9 @@ record ZookeeperSpec(
   SortedMap<String, String> members() {
     SortedMap<String, String> members = new TreeMap<>();
     if (servers.size() > 1) {
-      servers.forEach(
-          server ->
-              members.put(
-                  "server." + server.id(), server.address() + ":" + peerPort + ":" + electionPort));
+      servers.forEach(server ->
+          members.put(
+              "server." + server.id(), server.address() + ":" + peerPort + ":" + electionPort));
     }
     return members;
   }

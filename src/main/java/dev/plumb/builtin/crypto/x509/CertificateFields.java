@@ -302,10 +302,8 @@ public record CertificateFields(
     fields.put(
         "subject_key_identifier",
         extension(Extension.subjectKeyIdentifier)
-            .map(
-                found ->
-                    PublicKeyInfo.hex(
-                        ASN1OctetString.getInstance(found.getParsedValue()).getOctets()))
+            .map(found ->
+                PublicKeyInfo.hex(ASN1OctetString.getInstance(found.getParsedValue()).getOctets()))
             .orElse(Value.nothing()));
     Optional<AuthorityKeyIdentifier> authority =
         extension(Extension.authorityKeyIdentifier)
@@ -332,11 +330,10 @@ public record CertificateFields(
 
   private Value accessLocation(ASN1ObjectIdentifier method) {
     return extension(Extension.authorityInfoAccess).stream()
-        .flatMap(
-            found ->
-                Stream.of(
-                    AuthorityInformationAccess.getInstance(found.getParsedValue())
-                        .getAccessDescriptions()))
+        .flatMap(found ->
+            Stream.of(
+                AuthorityInformationAccess.getInstance(found.getParsedValue())
+                    .getAccessDescriptions()))
         .filter(access -> access.getAccessMethod().equals(method))
         .<Value>map(access -> Value.text(access.getAccessLocation().getName().toString()))
         .findFirst()
@@ -348,18 +345,17 @@ public record CertificateFields(
     Stream.ofNullable(certificate.getTBSCertificate().getExtensions())
         .flatMap(
             extensions -> Stream.of(extensions.getExtensionOIDs()).map(extensions::getExtension))
-        .forEach(
-            found ->
-                all.put(
-                    found.getExtnId().getId(),
-                    Value.map(
-                        new TreeMap<>(
-                            Map.of(
-                                "critical", Value.bool(found.isCritical()),
-                                "value",
-                                    Value.text(
-                                        Base64.getEncoder()
-                                            .encodeToString(found.getExtnValue().getOctets())))))));
+        .forEach(found ->
+            all.put(
+                found.getExtnId().getId(),
+                Value.map(
+                    new TreeMap<>(
+                        Map.of(
+                            "critical", Value.bool(found.isCritical()),
+                            "value",
+                                Value.text(
+                                    Base64.getEncoder()
+                                        .encodeToString(found.getExtnValue().getOctets())))))));
     return Value.map(all);
   }
 }

@@ -40,13 +40,10 @@ final class ComposeEffects {
             spec.state() == ComposeSpec.State.STOPPED && !effects.areKnown(), Kind.STOP, project);
         effects
             .changes(_ -> true)
-            .forEach(
-                change ->
-                    kind(change)
-                        .ifPresent(
-                            kind ->
-                                effects.add(
-                                    kind, "service " + change.property() + " of " + project)));
+            .forEach(change ->
+                kind(change)
+                    .ifPresent(kind ->
+                        effects.add(kind, "service " + change.property() + " of " + project)));
       }
     }
   }

@@ -222,11 +222,10 @@ sealed interface ComposeProject {
       service.get("image").map(Value::toString).ifPresent(images::add);
       Value.Entries awaited = entries(service, "depends_on");
       awaited.map().keySet().stream()
-          .filter(
-              other ->
-                  new JsonView(entries(awaited, other))
-                      .text("condition")
-                      .equals("service_completed_successfully"))
+          .filter(other ->
+              new JsonView(entries(awaited, other))
+                  .text("condition")
+                  .equals("service_completed_successfully"))
           .forEach(jobs::add);
     }
     return new Sources(ComposeInputs.namedIn(files), images, jobs);

@@ -127,14 +127,12 @@ record ComposeSpec(
     if (build == ImagePolicy.MISSING) {
       throw new IllegalArgumentException("takes \"always\", \"never\" or \"policy\" as \"build\"");
     }
-    scale.forEach(
-        (service, number) -> {
-          if (!number.matches("\\d{1,4}")) {
-            throw new IllegalArgumentException(
-                "needs integers in \"scale\", but was given \"%s\" for %s"
-                    .formatted(number, service));
-          }
-        });
+    scale.forEach((service, number) -> {
+      if (!number.matches("\\d{1,4}")) {
+        throw new IllegalArgumentException(
+            "needs integers in \"scale\", but was given \"%s\" for %s".formatted(number, service));
+      }
+    });
   }
 
   /** Returns whether only compose itself can find out whether there are changes. */

@@ -273,26 +273,25 @@ public final class DockerComposeModule
     SortedMap<String, String> differences = new TreeMap<>();
     project
         .services()
-        .forEach(
-            (name, service) -> {
-              if (spec.services().isEmpty() || spec.services().contains(name)) {
-                List<Container> own =
-                    project.containers().stream().filter(c -> c.service().equals(name)).toList();
-                int number =
-                    Integer.parseInt(
-                        spec.scale().getOrDefault(name, String.valueOf(service.replicas())));
-                boolean outdated =
-                    spec.recreate() != ComposeSpec.Recreate.NEVER
-                        && own.stream().anyMatch(c -> !c.hash().equals(service.hash()));
-                if (own.size() != number) {
-                  differences.put(name, own.isEmpty() ? "absent" : own.size() + " of " + number);
-                } else if (outdated) {
-                  differences.put(name, ComposeEffects.OTHER_SETTINGS);
-                } else if (!own.stream().allMatch(fits)) {
-                  differences.put(name, wanted.equals("running") ? "stopped" : "running");
-                }
-              }
-            });
+        .forEach((name, service) -> {
+          if (spec.services().isEmpty() || spec.services().contains(name)) {
+            List<Container> own =
+                project.containers().stream().filter(c -> c.service().equals(name)).toList();
+            int number =
+                Integer.parseInt(
+                    spec.scale().getOrDefault(name, String.valueOf(service.replicas())));
+            boolean outdated =
+                spec.recreate() != ComposeSpec.Recreate.NEVER
+                    && own.stream().anyMatch(c -> !c.hash().equals(service.hash()));
+            if (own.size() != number) {
+              differences.put(name, own.isEmpty() ? "absent" : own.size() + " of " + number);
+            } else if (outdated) {
+              differences.put(name, ComposeEffects.OTHER_SETTINGS);
+            } else if (!own.stream().allMatch(fits)) {
+              differences.put(name, wanted.equals("running") ? "stopped" : "running");
+            }
+          }
+        });
     unrenamed(spec, project)
         .values()
         .forEach(name -> differences.putIfAbsent(name, ComposeEffects.HALF_REPLACED));
@@ -325,16 +324,15 @@ public final class DockerComposeModule
       steps.add(step(spec, command(spec, "stop")));
     }
     List<Change> changes = new ArrayList<>();
-    differences.forEach(
-        (service, now) ->
-            changes.add(
-                Change.of(
-                    service,
-                    now,
-                    !project.services().containsKey(service)
-                        ? "absent"
-                        : starts ? "running" : "stopped",
-                    changes.isEmpty() ? steps.toArray(Step[]::new) : new Step[0])));
+    differences.forEach((service, now) ->
+        changes.add(
+            Change.of(
+                service,
+                now,
+                !project.services().containsKey(service)
+                    ? "absent"
+                    : starts ? "running" : "stopped",
+                changes.isEmpty() ? steps.toArray(Step[]::new) : new Step[0])));
     if (changes.isEmpty()
         && spec.build() == ComposeSpec.ImagePolicy.ALWAYS
         && !spec.ignoreBuildEvents().orElse(true)) {

@@ -16,16 +16,15 @@ final class ContainerCommand {
    * @throws IllegalArgumentException if it is neither a list nor a line
    */
   static Optional<List<String>> of(Optional<Value> given) {
-    return given.map(
-        value ->
-            switch (value) {
-              case Value.Items items -> items.list().stream().map(Value::toString).toList();
-              case Value.Text text -> QuotedWords.split(text.text());
-              case Value.Num _, Value.Bool _, Value.Null _, Value.Entries _, Value.Unknown _ ->
-                  throw new IllegalArgumentException(
-                      "must have a list of words or a line as a command, but was given "
-                          + value.kind());
-            });
+    return given.map(value ->
+        switch (value) {
+          case Value.Items items -> items.list().stream().map(Value::toString).toList();
+          case Value.Text text -> QuotedWords.split(text.text());
+          case Value.Num _, Value.Bool _, Value.Null _, Value.Entries _, Value.Unknown _ ->
+              throw new IllegalArgumentException(
+                  "must have a list of words or a line as a command, but was given "
+                      + value.kind());
+        });
   }
 
   /** Returns a list as the line that its items make, and nothing for an empty one. */

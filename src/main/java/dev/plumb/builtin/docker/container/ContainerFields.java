@@ -58,11 +58,10 @@ record ContainerFields(SortedMap<String, String> values) {
           .ifPresent(mode -> all.put("mounts " + mount.target() + " propagation", mode));
       mount
           .tmpfsMode()
-          .ifPresent(
-              mode ->
-                  all.put(
-                      "mounts " + mount.target() + " tmpfs_mode",
-                      Integer.toOctalString(Integer.parseInt(mode, 8))));
+          .ifPresent(mode ->
+              all.put(
+                  "mounts " + mount.target() + " tmpfs_mode",
+                  Integer.toOctalString(Integer.parseInt(mode, 8))));
       mount
           .tmpfsSize()
           .ifPresent(size -> all.put("mounts " + mount.target() + " tmpfs_size", size.toString()));
@@ -100,12 +99,11 @@ record ContainerFields(SortedMap<String, String> values) {
     Optional<List<String>> command =
         ContainerCommand.of(spec.command()).filter(words -> !words.isEmpty());
     return ContainerCommand.of(spec.entrypoint())
-        .map(
-            words -> {
-              List<String> all = new ArrayList<>(words.stream().skip(1).toList());
-              all.addAll(command.orElse(List.of()));
-              return List.copyOf(all);
-            })
+        .map(words -> {
+          List<String> all = new ArrayList<>(words.stream().skip(1).toList());
+          all.addAll(command.orElse(List.of()));
+          return List.copyOf(all);
+        })
         .or(() -> command);
   }
 
@@ -141,12 +139,11 @@ record ContainerFields(SortedMap<String, String> values) {
                   : Long.toOctalString(mount.object("TmpfsOptions").number("Mode")),
               "tmpfs_size",
               mount.object("TmpfsOptions").text("SizeBytes"))
-          .forEach(
-              (option, value) -> {
-                if (!value.isEmpty()) {
-                  all.put("mounts " + mount.text("Target") + " " + option, value);
-                }
-              });
+          .forEach((option, value) -> {
+            if (!value.isEmpty()) {
+              all.put("mounts " + mount.text("Target") + " " + option, value);
+            }
+          });
     }
     List<PublishedPort> ports = new ArrayList<>();
     for (String port : host.object("PortBindings").json().map().keySet()) {

@@ -114,14 +114,13 @@ final class ContainerPlanner {
     spec.handling()
         .paused()
         .filter(paused -> runs && paused != isPaused)
-        .ifPresent(
-            paused ->
-                changes.add(
-                    change(
-                        "paused",
-                        paused ? "no" : "yes",
-                        paused ? "yes" : "no",
-                        List.of(steps.pause(paused)))));
+        .ifPresent(paused ->
+            changes.add(
+                change(
+                    "paused",
+                    paused ? "no" : "yes",
+                    paused ? "yes" : "no",
+                    List.of(steps.pause(paused)))));
   }
 
   private ContainerFields withPause(Map<String, String> fields) {
@@ -220,14 +219,13 @@ final class ContainerPlanner {
   private Plan<ContainerState> planPull(Plan<ContainerState> inSync) {
     return spec.imageName()
         .filter(_ -> spec.pull().filter(when -> when.option().equals("always")).isPresent())
-        .<Plan<ContainerState>>map(
-            image ->
-                new Plan.Waiting<>(
-                    steps.pull(image),
-                    Diagnostic.error(
-                        "Image cannot be pulled",
-                        "To see why, run on the host:\n    docker pull " + image),
-                    true))
+        .<Plan<ContainerState>>map(image ->
+            new Plan.Waiting<>(
+                steps.pull(image),
+                Diagnostic.error(
+                    "Image cannot be pulled",
+                    "To see why, run on the host:\n    docker pull " + image),
+                true))
         .orElse(inSync);
   }
 
@@ -277,10 +275,9 @@ final class ContainerPlanner {
     Map<String, String> fields = new TreeMap<>(found.fields().values());
     fields
         .keySet()
-        .removeIf(
-            field ->
-                found.recordedFields().contains(field)
-                    && (replace || declared.contains(argument(field))));
+        .removeIf(field ->
+            found.recordedFields().contains(field)
+                && (replace || declared.contains(argument(field))));
     surplus(found).forEach(fields::remove);
     leftOn(found).forEach(fields::remove);
     fields.putAll(requested.values());
@@ -327,17 +324,16 @@ final class ContainerPlanner {
     Map<String, String> current = found.fields().values();
     requested
         .values()
-        .forEach(
-            (field, value) -> {
-              String now = current.getOrDefault(field, "absent");
-              if (!value.equals(current.get(field))) {
-                differences.add(
-                    ContainerFields.isSecret(field)
-                        ? Change.of(
-                            field, current.containsKey(field) ? "different" : now, "as declared")
-                        : Change.of(field, now, value));
-              }
-            });
+        .forEach((field, value) -> {
+          String now = current.getOrDefault(field, "absent");
+          if (!value.equals(current.get(field))) {
+            differences.add(
+                ContainerFields.isSecret(field)
+                    ? Change.of(
+                        field, current.containsKey(field) ? "different" : now, "as declared")
+                    : Change.of(field, now, value));
+          }
+        });
     if (AnsibleRule.CONTAINER_KEEPS_OTHER_ENTRIES.appliesTo(spec.language())) {
       followAnsible(found, differences);
     } else {
@@ -349,10 +345,9 @@ final class ContainerPlanner {
         differences.add(Change.of(field, "set", NOT_DECLARED));
       }
     }
-    differences.removeIf(
-        one ->
-            spec.handling().comparison(argument(one.property()))
-                == ContainerHandling.Comparison.IGNORE);
+    differences.removeIf(one ->
+        spec.handling().comparison(argument(one.property()))
+            == ContainerHandling.Comparison.IGNORE);
     return differences;
   }
 
@@ -368,11 +363,9 @@ final class ContainerPlanner {
         host.texts("DnsSearch"),
         spec.options().dnsSearchDomains(),
         differences);
-    differences.removeIf(
-        one ->
-            one.property().equals("stop_timeout")
-                && spec.handling().comparison("stop_timeout")
-                    != ContainerHandling.Comparison.STRICT);
+    differences.removeIf(one ->
+        one.property().equals("stop_timeout")
+            && spec.handling().comparison("stop_timeout") != ContainerHandling.Comparison.STRICT);
     differences.addAll(
         removed(
             found,
@@ -397,21 +390,18 @@ final class ContainerPlanner {
     Map<String, String> ofImage =
         found.currentImage().map(image -> image.fields().values()).orElse(new TreeMap<>());
     return found.fields().values().keySet().stream()
-        .filter(
-            field ->
-                field.contains(" ")
-                    && LISTS.contains(argument(field))
-                    && spec.handling().comparison(argument(field))
-                        == ContainerHandling.Comparison.STRICT)
-        .filter(
-            field ->
-                declared.contains(argument(field))
-                    && !requested.values().containsKey(field)
-                    && !ofImage.containsKey(field))
-        .filter(
-            field ->
-                !field.matches("labels dev\\.plumb\\..*|networks \\S+ alias .*")
-                    && !(field.startsWith("env ") && spec.handling().envFile().isPresent()))
+        .filter(field ->
+            field.contains(" ")
+                && LISTS.contains(argument(field))
+                && spec.handling().comparison(argument(field))
+                    == ContainerHandling.Comparison.STRICT)
+        .filter(field ->
+            declared.contains(argument(field))
+                && !requested.values().containsKey(field)
+                && !ofImage.containsKey(field))
+        .filter(field ->
+            !field.matches("labels dev\\.plumb\\..*|networks \\S+ alias .*")
+                && !(field.startsWith("env ") && spec.handling().envFile().isPresent()))
         .toList();
   }
 
@@ -419,10 +409,9 @@ final class ContainerPlanner {
     return OFF_BY_DEFAULT.stream()
         .filter(
             _ -> spec.handling().containerDefaultBehavior().equals(Optional.of("compatibility")))
-        .filter(
-            field ->
-                !declared.contains(field)
-                    && !found.fields().values().getOrDefault(field, "none").matches("none|false|0"))
+        .filter(field ->
+            !declared.contains(field)
+                && !found.fields().values().getOrDefault(field, "none").matches("none|false|0"))
         .toList();
   }
 
@@ -434,11 +423,10 @@ final class ContainerPlanner {
     }
     return found.currentImage().stream()
         .flatMap(image -> image.fields().values().keySet().stream())
-        .filter(
-            field ->
-                field.startsWith("labels ")
-                    && !field.startsWith("labels dev.plumb.")
-                    && !requested.values().containsKey(field))
+        .filter(field ->
+            field.startsWith("labels ")
+                && !field.startsWith("labels dev.plumb.")
+                && !requested.values().containsKey(field))
         .map(field -> field.substring("labels ".length()))
         .toList();
   }

@@ -190,11 +190,10 @@ record ContainerSpec(
   List<String> ports() {
     String address = handling.defaultHostIp().orElse("").replaceFirst("^([^\\[]*:.*)", "[$1]");
     return publishedPorts.stream()
-        .map(
-            port ->
-                address.isEmpty() || port.matches(".*:.*:.*")
-                    ? port
-                    : address + (port.contains(":") ? ":" : "::") + port)
+        .map(port ->
+            address.isEmpty() || port.matches(".*:.*:.*")
+                ? port
+                : address + (port.contains(":") ? ":" : "::") + port)
         .toList();
   }
 

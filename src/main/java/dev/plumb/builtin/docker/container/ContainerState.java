@@ -98,13 +98,12 @@ sealed interface ContainerState {
             .map(shown -> new ImageDefaults(shown.text("Id"), ContainerFields.fromInspect(shown)))
             .findFirst();
     return Optional.ofNullable(container.get(names.getFirst()))
-        .<ContainerState>map(
-            shown ->
-                present(
-                    shown,
-                    fields(names, container),
-                    from,
-                    Containers.of(shown, container.values().stream())))
+        .<ContainerState>map(shown ->
+            present(
+                shown,
+                fields(names, container),
+                from,
+                Containers.of(shown, container.values().stream())))
         .orElse(new Absent(from));
   }
 

@@ -235,13 +235,12 @@ final class ContainerSteps {
     spec.networks().stream()
         .limit(networksAtCreation())
         .findFirst()
-        .ifPresent(
-            network -> {
-              words.addAll(List.of("--network", network.name()));
-              option("--ip", network.ipv4Address(), words);
-              option("--ip6", network.ipv6Address(), words);
-              network.aliases().forEach(a -> words.addAll(List.of("--network-alias", a)));
-            });
+        .ifPresent(network -> {
+          words.addAll(List.of("--network", network.name()));
+          option("--ip", network.ipv4Address(), words);
+          option("--ip6", network.ipv6Address(), words);
+          network.aliases().forEach(a -> words.addAll(List.of("--network-alias", a)));
+        });
     spec.volumes().forEach(volume -> words.addAll(List.of("--volume", volume)));
     spec.mounts().forEach(mount -> words.addAll(List.of("--mount", mount(mount))));
     spec.ports().forEach(port -> words.addAll(List.of("--publish", port)));
@@ -262,23 +261,21 @@ final class ContainerSteps {
     Map<String, String> longEnv = new TreeMap<>();
     StringBuilder envFile = new StringBuilder();
     new TreeMap<>(spec.env())
-        .forEach(
-            (variable, value) -> {
-              // The file has a line per variable; docker copies others from its own environment.
-              if (value.contains("\n")) {
-                words.addAll(List.of("--env", variable));
-                longEnv.put(variable, value);
-              } else {
-                envFile.append(variable).append('=').append(value).append('\n');
-              }
-            });
+        .forEach((variable, value) -> {
+          // The file has a line per variable; docker copies others from its own environment.
+          if (value.contains("\n")) {
+            words.addAll(List.of("--env", variable));
+            longEnv.put(variable, value);
+          } else {
+            envFile.append(variable).append('=').append(value).append('\n');
+          }
+        });
     if (!envFile.isEmpty()) {
       words.addAll(List.of("--env-file", "/dev/stdin"));
     }
     ContainerCommand.of(spec.entrypoint())
-        .ifPresent(
-            entry ->
-                words.addAll(List.of("--entrypoint", entry.isEmpty() ? "" : entry.getFirst())));
+        .ifPresent(entry ->
+            words.addAll(List.of("--entrypoint", entry.isEmpty() ? "" : entry.getFirst())));
     words.add("--");
     words.add(image);
     words.addAll(ContainerFields.arguments(spec).orElse(List.of()));

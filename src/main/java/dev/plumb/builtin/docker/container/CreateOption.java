@@ -146,10 +146,8 @@ enum CreateOption {
       case Value.Entries pairs ->
           pairs
               .map()
-              .forEach(
-                  (key, item) ->
-                      fields.put(
-                          argument() + " " + key, item.isScalar() ? item.toString() : "set"));
+              .forEach((key, item) ->
+                  fields.put(argument() + " " + key, item.isScalar() ? item.toString() : "set"));
       default ->
           fields.put(
               argument(),

@@ -79,15 +79,14 @@ public final class DockerContainerModule
     return spec.handling()
         .envFile()
         .filter(_ -> spec.state() != ContainerSpec.State.ABSENT)
-        .map(
-            file ->
-                container.and(
-                    TextFile.probe(file),
-                    (state, text) ->
-                        state instanceof ContainerState.Present present
-                            ? present.with(
-                                present.fields().comparedWith(text.text(), spec.env().keySet()))
-                            : state))
+        .map(file ->
+            container.and(
+                TextFile.probe(file),
+                (state, text) ->
+                    state instanceof ContainerState.Present present
+                        ? present.with(
+                            present.fields().comparedWith(text.text(), spec.env().keySet()))
+                        : state))
         .orElse(container);
   }
 

@@ -46,12 +46,11 @@ record PublishedPort(String container, String host) {
           "must have ascending ranges of the same length in \"%s\"".formatted(written));
     }
     return IntStream.rangeClosed(first, last)
-        .mapToObj(
-            each ->
-                of(
-                    each + "/" + protocol,
-                    address,
-                    port.isEmpty() ? "" : String.valueOf(start + each - first)))
+        .mapToObj(each ->
+            of(
+                each + "/" + protocol,
+                address,
+                port.isEmpty() ? "" : String.valueOf(start + each - first)))
         .toList();
   }
 

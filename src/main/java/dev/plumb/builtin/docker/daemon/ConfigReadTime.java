@@ -41,11 +41,10 @@ final class ConfigReadTime {
   static Probe<Boolean> hasReadCurrentFile(RemotePath file) {
     Probe<Optional<BigDecimal>> reloaded =
         UnitAge.property(DOCKER, "Service", "ExecReload")
-            .map(
-                text -> {
-                  Matcher times = RELOADED.matcher(text);
-                  return times.find() ? UnitAge.micros(times.group(1)) : Optional.empty();
-                });
+            .map(text -> {
+              Matcher times = RELOADED.matcher(text);
+              return times.find() ? UnitAge.micros(times.group(1)) : Optional.empty();
+            });
     return Probe.combine(
         UnitAge.modified(file),
         UnitAge.started(DOCKER),
@@ -56,11 +55,9 @@ final class ConfigReadTime {
                 || Stream.of(start, reload)
                     .flatMap(Optional::stream)
                     .max(Comparator.naturalOrder())
-                    .filter(
-                        read ->
-                            read.compareTo(changed.get()) > 0
-                                || (start.equals(Optional.of(read))
-                                    && digests.isSameAsAt(read, file)))
+                    .filter(read ->
+                        read.compareTo(changed.get()) > 0
+                            || (start.equals(Optional.of(read)) && digests.isSameAsAt(read, file)))
                     .isPresent());
   }
 }

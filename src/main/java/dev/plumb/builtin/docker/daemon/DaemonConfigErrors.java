@@ -49,11 +49,10 @@ final class DaemonConfigErrors {
     flags.stream()
         .filter(flag -> flag.key().equals("config-file"))
         .filter(flag -> !flag.value().equals(spec.configFile().value()))
-        .forEach(
-            flag ->
-                errors.add(
-                    "%s makes dockerd read %s instead of %s. Set \"config_file\" to that path, or remove the flag."
-                        .formatted(flag.file(), flag.value(), spec.configFile())));
+        .forEach(flag ->
+            errors.add(
+                "%s makes dockerd read %s instead of %s. Set \"config_file\" to that path, or remove the flag."
+                    .formatted(flag.file(), flag.value(), spec.configFile())));
     if (spec.settings().isEmpty() && found.file() instanceof ConfigFile.Malformed) {
       errors.add(
           spec.configFile()
@@ -102,12 +101,11 @@ final class DaemonConfigErrors {
   private static void overriddenFlags(DaemonSpec spec, DaemonUnit unit, List<String> errors) {
     if (spec.flags().isPresent()) {
       unit.laterDropInsWithExecStart(DaemonUnit.DROP_IN)
-          .forEach(
-              path ->
-                  errors.add(
-                      ("%s also sets ExecStart and sorts after %s, so it would override it. Remove"
-                              + " that file, or remove \"flags\".")
-                          .formatted(path, DaemonUnit.DROP_IN)));
+          .forEach(path ->
+              errors.add(
+                  ("%s also sets ExecStart and sorts after %s, so it would override it. Remove"
+                          + " that file, or remove \"flags\".")
+                      .formatted(path, DaemonUnit.DROP_IN)));
     }
   }
 
@@ -118,23 +116,21 @@ final class DaemonConfigErrors {
     flags.stream()
         // The only setting that may be in both places.
         .filter(flag -> settings.containsKey(flag.key()) && !flag.key().equals("runtimes"))
-        .forEach(
-            flag ->
-                clashing
-                    .computeIfAbsent(List.of(flag.key(), flag.file()), _ -> new ArrayList<>())
-                    .add(flag.text()));
+        .forEach(flag ->
+            clashing
+                .computeIfAbsent(List.of(flag.key(), flag.file()), _ -> new ArrayList<>())
+                .add(flag.text()));
     if (clashing.isEmpty()) {
       return;
     }
     String lines =
         clashing.entrySet().stream()
-            .map(
-                one ->
-                    "    %s: %s in %s"
-                        .formatted(
-                            one.getKey().getFirst(),
-                            String.join(" ", one.getValue()),
-                            one.getKey().getLast()))
+            .map(one ->
+                "    %s: %s in %s"
+                    .formatted(
+                        one.getKey().getFirst(),
+                        String.join(" ", one.getValue()),
+                        one.getKey().getLast()))
             .collect(Collectors.joining("\n"));
     errors.add(
         ("dockerd does not start when a setting is both in %s and on its command line, even with"

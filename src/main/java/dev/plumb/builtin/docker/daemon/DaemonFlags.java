@@ -70,11 +70,10 @@ final class DaemonFlags {
   /** Returns settings as flags, in the given order. */
   static List<String> write(Map<String, Value> settings) {
     List<String> words = new ArrayList<>();
-    settings.forEach(
-        (key, value) -> {
-          String flag = "--" + DaemonOption.ofKey(key).orElseThrow().flag();
-          texts(value).forEach(text -> words.add(flag + "=" + text));
-        });
+    settings.forEach((key, value) -> {
+      String flag = "--" + DaemonOption.ofKey(key).orElseThrow().flag();
+      texts(value).forEach(text -> words.add(flag + "=" + text));
+    });
     return words;
   }
 
@@ -83,9 +82,8 @@ final class DaemonFlags {
     Set<Integer> gone = new HashSet<>();
     read(commandLine).stream()
         .filter(flag -> keys.contains(flag.key()))
-        .forEach(
-            flag ->
-                IntStream.range(0, flag.words().size()).forEach(i -> gone.add(flag.index() + i)));
+        .forEach(flag ->
+            IntStream.range(0, flag.words().size()).forEach(i -> gone.add(flag.index() + i)));
     return IntStream.range(0, commandLine.size())
         .filter(i -> !gone.contains(i))
         .mapToObj(i -> commandLine.get(i).text())

@@ -96,17 +96,16 @@ record DaemonOption(String key, String flag, String letter, Kind kind, boolean r
 
   private static Stream<DaemonOption> parse(Kind kind, String table) {
     return Arrays.stream(table.strip().split("\\s+"))
-        .map(
-            entry -> {
-              String[] names = entry.replace("*", "").split(",", 2);
-              String[] parts = names[0].split("=", 2);
-              return new DaemonOption(
-                  parts[0],
-                  parts.length > 1 ? parts[1] : parts[0],
-                  names.length > 1 ? names[1] : "",
-                  kind,
-                  entry.endsWith("*"));
-            });
+        .map(entry -> {
+          String[] names = entry.replace("*", "").split(",", 2);
+          String[] parts = names[0].split("=", 2);
+          return new DaemonOption(
+              parts[0],
+              parts.length > 1 ? parts[1] : parts[0],
+              names.length > 1 ? names[1] : "",
+              kind,
+              entry.endsWith("*"));
+        });
   }
 
   static Optional<DaemonOption> ofKey(String key) {

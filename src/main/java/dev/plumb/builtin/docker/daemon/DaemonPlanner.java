@@ -192,10 +192,9 @@ final class DaemonPlanner {
                 reload ? new Step[] {DaemonSteps.reload(spec.configFile())} : restart(running));
         changes.add(
             StorageChange.of(desired, found)
-                .map(
-                    storage ->
-                        process.describedAs(
-                            "dockerd", process.before(), "restarted without its " + storage.lost()))
+                .map(storage ->
+                    process.describedAs(
+                        "dockerd", process.before(), "restarted without its " + storage.lost()))
                 .orElse(process));
       }
     }
@@ -222,28 +221,25 @@ final class DaemonPlanner {
     if (!changedKeys.contains("cluster-store-opts")) {
       running
           .changedCertificate()
-          .ifPresent(
-              file ->
-                  changes.add(
-                      Change.of(
-                          "certificate", "has not read " + file + " since it changed", "read")));
+          .ifPresent(file ->
+              changes.add(
+                  Change.of("certificate", "has not read " + file + " since it changed", "read")));
     }
     if (!running.commandLine().equals(commandLine)) {
       return;
     }
     running
         .inUse()
-        .forEach(
-            (key, value) -> {
-              Optional<Value> asked = spec.requested(key);
-              if (asked.isPresent() && !changedKeys.contains(key) && !asked.get().equals(value)) {
-                changes.add(
-                    Change.of(
-                        key + " in use",
-                        DaemonChangeText.value(value),
-                        DaemonChangeText.value(asked.get())));
-              }
-            });
+        .forEach((key, value) -> {
+          Optional<Value> asked = spec.requested(key);
+          if (asked.isPresent() && !changedKeys.contains(key) && !asked.get().equals(value)) {
+            changes.add(
+                Change.of(
+                    key + " in use",
+                    DaemonChangeText.value(value),
+                    DaemonChangeText.value(asked.get())));
+          }
+        });
   }
 
   /**
@@ -259,11 +255,10 @@ final class DaemonPlanner {
             .map(Change::property)
             .allMatch(name -> changedKeys.contains(name) || name.equals(DAEMON_RELOAD))
         && changedKeys.stream()
-            .allMatch(
-                key ->
-                    settings.containsKey(key)
-                        && DaemonOption.ofKey(key).filter(DaemonOption::reloadable).isPresent()
-                        && !(key.equals("debug") && settings.containsKey("log-level")));
+            .allMatch(key ->
+                settings.containsKey(key)
+                    && DaemonOption.ofKey(key).filter(DaemonOption::reloadable).isPresent()
+                    && !(key.equals("debug") && settings.containsKey("log-level")));
   }
 
   private Step[] startAndAwaitHealth(String verb) {

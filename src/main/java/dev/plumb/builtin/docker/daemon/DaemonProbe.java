@@ -40,13 +40,13 @@ final class DaemonProbe {
           """
               + DaemonReload.OF_UNIT
               + """
-          if [ "$(systemctl show --property=ActiveState --value docker.service)" = active ]; then
-            pid=$(systemctl show --property=MainPID --value docker.service)
-            cat "/proc/$pid/cmdline"
-          else
-            dockerd --version
-          fi
-          """);
+              if [ "$(systemctl show --property=ActiveState --value docker.service)" = active ]; then
+                pid=$(systemctl show --property=MainPID --value docker.service)
+                cat "/proc/$pid/cmdline"
+              else
+                dockerd --version
+              fi
+              """);
 
   private static final Command INFO =
       Command.shell(
@@ -131,21 +131,19 @@ final class DaemonProbe {
         file,
         info.map(shown -> !shown.object("Swarm").text("LocalNodeState").equals("inactive"))
             .orElse(checks.hasSwarmState()),
-        info.<DaemonProcess>map(
-                shown ->
-                    new DaemonProcess.Running(
-                        List.of(rest.split("\0")),
-                        checks.hasReadCurrentFile(),
-                        checks.connected(),
-                        (int) shown.number("ContainersRunning"),
-                        inUse(shown),
-                        checks.changedCertificate(),
-                        storage(shown, properties)))
-            .orElseGet(
-                () ->
-                    new DaemonProcess.Stopped(
-                        properties.getOrDefault("ActiveState", ""),
-                        !properties.containsKey("NoDefaultRoot"))));
+        info.<DaemonProcess>map(shown ->
+                new DaemonProcess.Running(
+                    List.of(rest.split("\0")),
+                    checks.hasReadCurrentFile(),
+                    checks.connected(),
+                    (int) shown.number("ContainersRunning"),
+                    inUse(shown),
+                    checks.changedCertificate(),
+                    storage(shown, properties)))
+            .orElseGet(() ->
+                new DaemonProcess.Stopped(
+                    properties.getOrDefault("ActiveState", ""),
+                    !properties.containsKey("NoDefaultRoot"))));
   }
 
   private static DaemonState.Storage storage(JsonView info, Map<String, String> properties) {

@@ -67,12 +67,11 @@ record DaemonSpec(
     DaemonOption.ofKey(key)
         .map(DaemonOption::kind)
         .filter(kind -> !kind.takes(value))
-        .ifPresent(
-            kind -> {
-              throw new IllegalArgumentException(
-                  "must have \"%s\" in \"%s\" as %s, but was given %s"
-                      .formatted(key, argument, kind.description, value.kind()));
-            });
+        .ifPresent(kind -> {
+          throw new IllegalArgumentException(
+              "must have \"%s\" in \"%s\" as %s, but was given %s"
+                  .formatted(key, argument, kind.description, value.kind()));
+        });
   }
 
   /** Returns the keys of both places. */

@@ -63,12 +63,10 @@ record DaemonUnit(List<UnitFile> files, Map<String, String> variables) {
     variables
         .lines()
         .filter(line -> line.contains(":"))
-        .forEach(
-            line -> {
-              int colon = line.indexOf(':');
-              named.merge(
-                  line.substring(0, colon), line.substring(colon + 1) + "\n", String::concat);
-            });
+        .forEach(line -> {
+          int colon = line.indexOf(':');
+          named.merge(line.substring(0, colon), line.substring(colon + 1) + "\n", String::concat);
+        });
     return new DaemonUnit(files, named);
   }
 
@@ -147,12 +145,11 @@ record DaemonUnit(List<UnitFile> files, Map<String, String> variables) {
         SystemdWords.split(entry).forEach(word -> assign(word, file.path(), known));
       }
     }
-    variables.forEach(
-        (path, text) ->
-            text.lines()
-                .map(String::strip)
-                .filter(entry -> !entry.startsWith("#") && !entry.startsWith(";"))
-                .forEach(entry -> assign(unquoted(entry), path, known)));
+    variables.forEach((path, text) ->
+        text.lines()
+            .map(String::strip)
+            .filter(entry -> !entry.startsWith("#") && !entry.startsWith(";"))
+            .forEach(entry -> assign(unquoted(entry), path, known)));
     List<Word> words = new ArrayList<>();
     for (String word : SystemdWords.split(line)) {
       words.addAll(expand(new Word(word, from), known));
@@ -183,14 +180,11 @@ record DaemonUnit(List<UnitFile> files, Map<String, String> variables) {
     String text =
         VARIABLE
             .matcher(word.text())
-            .replaceAll(
-                found -> {
-                  String name = found.group(2) != null ? found.group(2) : found.group(3);
-                  return Matcher.quoteReplacement(
-                      found.group(1) != null
-                          ? "$"
-                          : known.getOrDefault(name, new Word("", "")).text());
-                });
+            .replaceAll(found -> {
+              String name = found.group(2) != null ? found.group(2) : found.group(3);
+              return Matcher.quoteReplacement(
+                  found.group(1) != null ? "$" : known.getOrDefault(name, new Word("", "")).text());
+            });
     return List.of(new Word(text.replace("%%", "%"), word.file()));
   }
 

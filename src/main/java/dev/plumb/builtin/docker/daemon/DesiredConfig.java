@@ -52,11 +52,10 @@ record DesiredConfig(Map<String, Value> settings, DaemonUnit unit) {
   Optional<String> get(String key) {
     return Optional.ofNullable(settings.get(key))
         .map(Value::toString)
-        .or(
-            () ->
-                DaemonFlags.read(unit.commandLine()).stream()
-                    .filter(flag -> flag.key().equals(key))
-                    .map(DaemonFlags.Flag::value)
-                    .reduce((_, last) -> last));
+        .or(() ->
+            DaemonFlags.read(unit.commandLine()).stream()
+                .filter(flag -> flag.key().equals(key))
+                .map(DaemonFlags.Flag::value)
+                .reduce((_, last) -> last));
   }
 }

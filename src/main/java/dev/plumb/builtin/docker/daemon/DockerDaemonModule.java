@@ -55,14 +55,13 @@ public final class DockerDaemonModule
   public SortedMap<HostName, Diagnostic> obstacles(
       Map<HostName, DaemonSpec> specs, Map<HostName, DaemonState> states) {
     SortedMap<HostName, Diagnostic> found = new TreeMap<>();
-    states.forEach(
-        (host, state) -> {
-          switch (state) {
-            case DaemonState.NotInstalled _ -> found.put(host, notInstalled(List.of(host)));
-            case DaemonState.Masked _ -> found.put(host, masked(List.of(host.value())));
-            case DaemonState.Installed _ -> {}
-          }
-        });
+    states.forEach((host, state) -> {
+      switch (state) {
+        case DaemonState.NotInstalled _ -> found.put(host, notInstalled(List.of(host)));
+        case DaemonState.Masked _ -> found.put(host, masked(List.of(host.value())));
+        case DaemonState.Installed _ -> {}
+      }
+    });
     return found;
   }
 
@@ -80,18 +79,17 @@ public final class DockerDaemonModule
     List<String> masked = new ArrayList<>();
     List<String> errors = new ArrayList<>();
     new TreeMap<>(states)
-        .forEach(
-            (host, state) -> {
-              switch (state) {
-                case DaemonState.NotInstalled _ -> missing.add(host);
-                case DaemonState.Masked _ -> masked.add(host.value());
-                case DaemonState.Installed found -> {
-                  installed.put(host, found);
-                  DaemonConfigErrors.of(requireNonNull(specs.get(host)), found)
-                      .forEach(error -> errors.add(host + ": " + error));
-                }
-              }
-            });
+        .forEach((host, state) -> {
+          switch (state) {
+            case DaemonState.NotInstalled _ -> missing.add(host);
+            case DaemonState.Masked _ -> masked.add(host.value());
+            case DaemonState.Installed found -> {
+              installed.put(host, found);
+              DaemonConfigErrors.of(requireNonNull(specs.get(host)), found)
+                  .forEach(error -> errors.add(host + ": " + error));
+            }
+          }
+        });
     if (!errors.isEmpty()) {
       return ClusterPlan.refused(
           "dockerd would not start with these settings",
@@ -115,35 +113,33 @@ public final class DockerDaemonModule
     // Hosts whose dockerd is down go first: no working one stops while another is down.
     installed.entrySet().stream()
         .sorted(Comparator.comparing(entry -> running(entry.getValue())))
-        .forEach(
-            entry -> {
-              HostName host = entry.getKey();
-              DaemonPlanner planner =
-                  new DaemonPlanner(requireNonNull(specs.get(host)), entry.getValue());
-              List<Change> own = planner.changes();
-              own.forEach(change -> changes.add(new HostChange(host, change)));
-              if (!own.isEmpty() || planner.isDisconnectedFromStore()) {
-                expected.put(host, planner.expected());
-              }
-              if (own.isEmpty() && planner.isDisconnectedFromStore()) {
-                cutOff.add(host);
-              }
-            });
+        .forEach(entry -> {
+          HostName host = entry.getKey();
+          DaemonPlanner planner =
+              new DaemonPlanner(requireNonNull(specs.get(host)), entry.getValue());
+          List<Change> own = planner.changes();
+          own.forEach(change -> changes.add(new HostChange(host, change)));
+          if (!own.isEmpty() || planner.isDisconnectedFromStore()) {
+            expected.put(host, planner.expected());
+          }
+          if (own.isEmpty() && planner.isDisconnectedFromStore()) {
+            cutOff.add(host);
+          }
+        });
     if (changes.isEmpty()) {
       return cutOff.isEmpty()
           ? new ClusterPlan.InSync<>()
           : waitForStore(cutOff.getFirst(), requireNonNull(specs.get(cutOff.getFirst())));
     }
-    cutOff.forEach(
-        host ->
-            changes.addFirst(
-                new HostChange(
-                    host,
-                    Change.of(
-                        "store",
-                        "not connected",
-                        "connected",
-                        awaitHealthy(requireNonNull(specs.get(host)))))));
+    cutOff.forEach(host ->
+        changes.addFirst(
+            new HostChange(
+                host,
+                Change.of(
+                    "store",
+                    "not connected",
+                    "connected",
+                    awaitHealthy(requireNonNull(specs.get(host)))))));
     return new ClusterPlan.Needed<>(changes, expected);
   }
 
@@ -152,13 +148,12 @@ public final class DockerDaemonModule
       Map<HostName, DaemonSpec> specs, Map<HostName, DaemonState> states) {
     List<Diagnostic> all = new ArrayList<>();
     new TreeMap<>(states)
-        .forEach(
-            (host, state) -> {
-              if (state instanceof DaemonState.Installed found) {
-                StorageChange.of(DesiredConfig.of(requireNonNull(specs.get(host)), found), found)
-                    .ifPresent(change -> all.add(change.warning(host)));
-              }
-            });
+        .forEach((host, state) -> {
+          if (state instanceof DaemonState.Installed found) {
+            StorageChange.of(DesiredConfig.of(requireNonNull(specs.get(host)), found), found)
+                .ifPresent(change -> all.add(change.warning(host)));
+          }
+        });
     return all;
   }
 

@@ -148,24 +148,23 @@ public final class DockerImageBuildModule
   public Plan<State> plan(Spec spec, State state) {
     return state
         .image()
-        .plan(
-            found -> {
-              if (found.id().isPresent() && spec.rebuild() == Rebuild.NEVER) {
-                return Plan.inSync();
-              }
-              if (!(state.dockerfile() instanceof FileEntry.Regular)) {
-                return Plan.blocked(
-                    FileProblems.missingFile(spec.file(), "docker needs it to build the image."));
-              }
-              return new Plan.Action<>(
-                  List.of(
-                      Change.of(
-                          "image",
-                          found.id().isPresent() ? "present" : "absent",
-                          "built",
-                          spec.build())),
-                  found.id().isPresent() ? Plan.CheckVerdict.UNKNOWN : Plan.CheckVerdict.DUE);
-            })
+        .plan(found -> {
+          if (found.id().isPresent() && spec.rebuild() == Rebuild.NEVER) {
+            return Plan.inSync();
+          }
+          if (!(state.dockerfile() instanceof FileEntry.Regular)) {
+            return Plan.blocked(
+                FileProblems.missingFile(spec.file(), "docker needs it to build the image."));
+          }
+          return new Plan.Action<>(
+              List.of(
+                  Change.of(
+                      "image",
+                      found.id().isPresent() ? "present" : "absent",
+                      "built",
+                      spec.build())),
+              found.id().isPresent() ? Plan.CheckVerdict.UNKNOWN : Plan.CheckVerdict.DUE);
+        })
         .map(image -> new State(image, state.dockerfile()));
   }
 

@@ -72,15 +72,14 @@ public final class DockerImageModule
     }
     return spec.hostDirectory()
         .filter(_ -> spec.forceSource())
-        .map(
-            directory ->
-                images.and(
-                    Probe.output(Command.shell(DIGEST, directory)),
-                    (state, digest) ->
-                        state instanceof ImageState.Images found
-                            ? new ImageState.Images(
-                                found.images(), found.architecture(), digest.split(" ")[0])
-                            : state))
+        .map(directory ->
+            images.and(
+                Probe.output(Command.shell(DIGEST, directory)),
+                (state, digest) ->
+                    state instanceof ImageState.Images found
+                        ? new ImageState.Images(
+                            found.images(), found.architecture(), digest.split(" ")[0])
+                        : state))
         .orElse(images);
   }
 
@@ -89,13 +88,12 @@ public final class DockerImageModule
       Map<HostName, ImageSpec> specs, Map<HostName, ImageState> states) {
     Map<HostName, ImageState.Images> found = new TreeMap<>();
     SortedMap<HostName, DockerInspection> unavailable = new TreeMap<>();
-    states.forEach(
-        (host, state) -> {
-          switch (state) {
-            case ImageState.Images images -> found.put(host, images);
-            case ImageState.Unavailable(DockerInspection why) -> unavailable.put(host, why);
-          }
-        });
+    states.forEach((host, state) -> {
+      switch (state) {
+        case ImageState.Images images -> found.put(host, images);
+        case ImageState.Unavailable(DockerInspection why) -> unavailable.put(host, why);
+      }
+    });
     if (!unavailable.isEmpty()) {
       return new ClusterPlan.Blocked<>(DockerInspection.explain(unavailable), true);
     }
@@ -114,12 +112,11 @@ public final class DockerImageModule
       return List.of();
     }
     Map<HostName, ImageState.Images> found = new TreeMap<>();
-    states.forEach(
-        (host, state) -> {
-          if (state instanceof ImageState.Images images) {
-            found.put(host, images);
-          }
-        });
+    states.forEach((host, state) -> {
+      if (state instanceof ImageState.Images images) {
+        found.put(host, images);
+      }
+    });
     return new ImagePlanner(spec, found).difference().stream().toList();
   }
 

@@ -112,11 +112,10 @@ record ImageBuild(
         .filter(FileTree.Entry.File.class::isInstance)
         .map(entry -> inline(((FileTree.Entry.File) entry).content()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "must have a Dockerfile, but there is no file \"%s\" in %s, or its .dockerignore excludes it"
-                        .formatted(dockerfileName(), path.get())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "must have a Dockerfile, but there is no file \"%s\" in %s, or its .dockerignore excludes it"
+                    .formatted(dockerfileName(), path.get())));
   }
 
   /**
@@ -146,13 +145,12 @@ record ImageBuild(
 
   /** Returns the context without the Dockerfile. */
   FileTree context() {
-    return path.map(
-            tree ->
-                new FileTree(
-                    tree.name(),
-                    tree.entries().stream()
-                        .filter(entry -> !entry.path().equals(dockerfileName()))
-                        .toList()))
+    return path.map(tree ->
+            new FileTree(
+                tree.name(),
+                tree.entries().stream()
+                    .filter(entry -> !entry.path().equals(dockerfileName()))
+                    .toList()))
         .orElse(new FileTree("(empty)", List.of()));
   }
 

@@ -24,28 +24,25 @@ final class ImageFingerprint {
   static Map<String, String> of(ImageSpec spec) {
     Map<String, String> marks = new TreeMap<>();
     spec.build()
-        .ifPresent(
-            how -> {
-              if (how.hostDirectory().isEmpty()) {
-                marks.put(CONTEXT, how.context().sha256().hex());
-                marks.put(DOCKERFILE, how.dockerfileContent().sha256().hex());
-              }
-              marks.put(ARGS, digest(new TreeMap<>(how.args())));
-              marks.put(
-                  OPTIONS,
-                  digest(
-                      List.of(
-                              how.target(),
-                              how.network(),
-                              new TreeMap<>(how.labels()),
-                              how.dockerfileName())
-                          + String.join(" ", how.environmentOptions())));
-            });
+        .ifPresent(how -> {
+          if (how.hostDirectory().isEmpty()) {
+            marks.put(CONTEXT, how.context().sha256().hex());
+            marks.put(DOCKERFILE, how.dockerfileContent().sha256().hex());
+          }
+          marks.put(ARGS, digest(new TreeMap<>(how.args())));
+          marks.put(
+              OPTIONS,
+              digest(
+                  List.of(
+                          how.target(),
+                          how.network(),
+                          new TreeMap<>(how.labels()),
+                          how.dockerfileName())
+                      + String.join(" ", how.environmentOptions())));
+        });
     spec.importPath()
-        .ifPresent(
-            path ->
-                marks.put(
-                    IMPORT, digest(List.of(path, spec.importExclude(), spec.importChanges()))));
+        .ifPresent(path ->
+            marks.put(IMPORT, digest(List.of(path, spec.importExclude(), spec.importChanges()))));
     return marks;
   }
 

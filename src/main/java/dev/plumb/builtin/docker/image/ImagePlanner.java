@@ -126,16 +126,12 @@ final class ImagePlanner {
 
   private SequencedSet<HostName> hostsWithMostCommon(String architecture) {
     Map<String, SequencedSet<HostName>> byContent = new LinkedHashMap<>();
-    hosts.forEach(
-        (host, images) ->
-            images
-                .at(image)
-                .filter(_ -> images.architecture().equals(architecture))
-                .ifPresent(
-                    there ->
-                        byContent
-                            .computeIfAbsent(there.content(), _ -> new LinkedHashSet<>())
-                            .add(host)));
+    hosts.forEach((host, images) ->
+        images
+            .at(image)
+            .filter(_ -> images.architecture().equals(architecture))
+            .ifPresent(there ->
+                byContent.computeIfAbsent(there.content(), _ -> new LinkedHashSet<>()).add(host)));
     return byContent.values().stream()
         .reduce(new LinkedHashSet<>(), (most, next) -> next.size() > most.size() ? next : most);
   }
@@ -145,18 +141,16 @@ final class ImagePlanner {
     List<String> lines = new ArrayList<>();
     for (HostName host : hosts.keySet()) {
       found(host)
-          .ifPresent(
-              own ->
-                  model(host)
-                      .ifPresent(
-                          other ->
-                              lines.add(
-                                  "    %s has %s, but %s has %s\n"
-                                      .formatted(
-                                          host,
-                                          shortId(own.id()),
-                                          other,
-                                          shortId(found(other).orElseThrow().id())))));
+          .ifPresent(own ->
+              model(host)
+                  .ifPresent(other ->
+                      lines.add(
+                          "    %s has %s, but %s has %s\n"
+                              .formatted(
+                                  host,
+                                  shortId(own.id()),
+                                  other,
+                                  shortId(found(other).orElseThrow().id())))));
     }
     return lines.isEmpty()
         ? Optional.empty()
@@ -217,13 +211,12 @@ final class ImagePlanner {
    */
   private List<String> bases() {
     return spec.baseImages().stream()
-        .map(
-            base ->
-                Stream.concat(Stream.of(images(builder())), hosts.values().stream())
-                    .flatMap(images -> images.at(base).stream())
-                    .map(Image::id)
-                    .findFirst()
-                    .orElse(""))
+        .map(base ->
+            Stream.concat(Stream.of(images(builder())), hosts.values().stream())
+                .flatMap(images -> images.at(base).stream())
+                .map(Image::id)
+                .findFirst()
+                .orElse(""))
         .toList();
   }
 
@@ -231,9 +224,8 @@ final class ImagePlanner {
   private HostName builder() {
     return hosts.keySet().stream()
         .min(
-            Comparator.comparingLong(
-                host ->
-                    spec.baseImages().stream().filter(b -> images(host).at(b).isEmpty()).count()))
+            Comparator.comparingLong(host ->
+                spec.baseImages().stream().filter(b -> images(host).at(b).isEmpty()).count()))
         .orElseThrow();
   }
 
@@ -271,30 +263,29 @@ final class ImagePlanner {
     if (!marks.isEmpty() && marks.keySet().stream().noneMatch(old.labels()::containsKey)) {
       return List.of(Change.of("image", "not created by this task", sourceVerb()));
     }
-    marks.forEach(
-        (label, wanted) -> {
-          if (label.equals(ImageFingerprint.DOCKERFILE) && !old.label(label).equals(wanted)) {
-            differences.add(
-                KeptDockerfile.withLines(
-                    Change.of(
-                        ImageFingerprint.propertyName(label),
-                        shortId(old.label(label)),
-                        shortId(wanted)),
-                    spec,
-                    hosts.values().stream()
-                        .map(Images::dockerfile)
-                        .filter(text -> text.sha256().hex().equals(old.label(label)))
-                        .findFirst()));
-          } else if (!old.label(label).equals(wanted)) {
-            // The digest of a short secret would reveal it by brute force.
-            String name = ImageFingerprint.propertyName(label);
-            differences.add(
-                label.equals(ImageFingerprint.CONTEXT)
-                    ? Change.of(name, shortId(old.label(label)), shortId(wanted))
-                    : Change.of(name, "different", "as declared")
-                        .describedAs(name, "those of the last build", "the declared ones"));
-          }
-        });
+    marks.forEach((label, wanted) -> {
+      if (label.equals(ImageFingerprint.DOCKERFILE) && !old.label(label).equals(wanted)) {
+        differences.add(
+            KeptDockerfile.withLines(
+                Change.of(
+                    ImageFingerprint.propertyName(label),
+                    shortId(old.label(label)),
+                    shortId(wanted)),
+                spec,
+                hosts.values().stream()
+                    .map(Images::dockerfile)
+                    .filter(text -> text.sha256().hex().equals(old.label(label)))
+                    .findFirst()));
+      } else if (!old.label(label).equals(wanted)) {
+        // The digest of a short secret would reveal it by brute force.
+        String name = ImageFingerprint.propertyName(label);
+        differences.add(
+            label.equals(ImageFingerprint.CONTEXT)
+                ? Change.of(name, shortId(old.label(label)), shortId(wanted))
+                : Change.of(name, "different", "as declared")
+                    .describedAs(name, "those of the last build", "the declared ones"));
+      }
+    });
     String[] before = old.label(ImageFingerprint.BASE).split(",", -1);
     for (int i = 0; i < bases.size(); i++) {
       String was = i < before.length ? before[i] : "";

@@ -105,10 +105,9 @@ record ImageSpec(
     ImageName.checkTag(tag);
     if (state == Presence.PRESENT) {
       Source from =
-          source.orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "must have a \"source\": build, pull, import, load or local"));
+          source.orElseThrow(() ->
+              new IllegalArgumentException(
+                  "must have a \"source\": build, pull, import, load or local"));
       require(from == Source.BUILD, build.isPresent(), "build");
       require(from == Source.IMPORT, importPath.isPresent(), "import_path");
       require(from == Source.LOAD, loadPath.isPresent(), "load_path");

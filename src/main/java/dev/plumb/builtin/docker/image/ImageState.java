@@ -98,11 +98,10 @@ sealed interface ImageState {
       return new Unavailable(look);
     }
     Map<String, Image> images = new LinkedHashMap<>();
-    found.forEach(
-        (name, shown) ->
-            images.put(
-                name,
-                new Image(shown.text("Id"), shown.object("Config").map("Labels"), content(shown))));
+    found.forEach((name, shown) ->
+        images.put(
+            name,
+            new Image(shown.text("Id"), shown.object("Config").map("Labels"), content(shown))));
     return new Images(
         images, system.lines().findFirst().orElse(""), "", Bytes.EMPTY, system.lines().count() > 1);
   }

@@ -28,23 +28,20 @@ sealed interface OneImage {
 
   static Probe<OneImage> probe(ImageName name) {
     return DockerInspection.probe("image", List.of(name.value()))
-        .map(
-            answer ->
-                answer instanceof DockerInspection.Shown(Map<String, JsonView> found)
-                    ? of(Optional.ofNullable(found.get(name.value())))
-                    : new Unavailable(answer));
+        .map(answer ->
+            answer instanceof DockerInspection.Shown(Map<String, JsonView> found)
+                ? of(Optional.ofNullable(found.get(name.value())))
+                : new Unavailable(answer));
   }
 
   private static Found of(Optional<JsonView> shown) {
     return new Found(
         shown.map(image -> image.text("Id")),
         shown
-            .map(
-                image ->
-                    "%s/%s/%s"
-                        .formatted(
-                            image.text("Os"), image.text("Architecture"), image.text("Variant"))
-                        .replaceFirst("/$", ""))
+            .map(image ->
+                "%s/%s/%s"
+                    .formatted(image.text("Os"), image.text("Architecture"), image.text("Variant"))
+                    .replaceFirst("/$", ""))
             .orElse(""));
   }
 

@@ -75,15 +75,14 @@ public final class DockerNetworkModule
     SortedMap<HostName, DockerInspection> unavailable = new TreeMap<>();
     List<String> ambiguous = new ArrayList<>();
     new TreeMap<>(states)
-        .forEach(
-            (host, state) -> {
-              switch (state) {
-                case NetworkState.Unavailable(DockerInspection why) -> unavailable.put(host, why);
-                case NetworkState.Ambiguous(List<String> ids) ->
-                    ambiguous.add("    %s: %s".formatted(host, String.join(", ", ids)));
-                case NetworkState.Missing _, Existing _, InSwarm _ -> {}
-              }
-            });
+        .forEach((host, state) -> {
+          switch (state) {
+            case NetworkState.Unavailable(DockerInspection why) -> unavailable.put(host, why);
+            case NetworkState.Ambiguous(List<String> ids) ->
+                ambiguous.add("    %s: %s".formatted(host, String.join(", ", ids)));
+            case NetworkState.Missing _, Existing _, InSwarm _ -> {}
+          }
+        });
     if (!unavailable.isEmpty()) {
       return new ClusterPlan.Blocked<>(DockerInspection.explain(unavailable), true);
     }
@@ -139,9 +138,8 @@ public final class DockerNetworkModule
       Map<HostName, NetworkSpec> specs, Map<HostName, NetworkState> states) {
     List<ClusterPlan<NetworkState>> parts = new ArrayList<>();
     Map<String, SortedMap<HostName, NetworkSpec>> byName = new TreeMap<>();
-    specs.forEach(
-        (host, spec) ->
-            byName.computeIfAbsent(spec.name().value(), _ -> new TreeMap<>()).put(host, spec));
+    specs.forEach((host, spec) ->
+        byName.computeIfAbsent(spec.name().value(), _ -> new TreeMap<>()).put(host, spec));
     for (SortedMap<HostName, NetworkSpec> asked : byName.values()) {
       SortedMap<HostName, NetworkState> seen = new TreeMap<>(states);
       seen.keySet().retainAll(asked.keySet());
@@ -151,14 +149,13 @@ public final class DockerNetworkModule
         continue;
       }
       if (isLocal(asked, seen)) {
-        seen.forEach(
-            (host, state) ->
-                parts.add(
-                    new NetworkPlanner(
-                            requireNonNull(asked.get(host)),
-                            new TreeMap<>(Map.of(host, state)),
-                            new TreeSet<>())
-                        .plan()));
+        seen.forEach((host, state) ->
+            parts.add(
+                new NetworkPlanner(
+                        requireNonNull(asked.get(host)),
+                        new TreeMap<>(Map.of(host, state)),
+                        new TreeSet<>())
+                    .plan()));
       } else if (asked.values().stream().distinct().count() > 1) {
         parts.add(new ClusterPlan.Blocked<>(conflictingSpecs(asked), false));
       } else {
@@ -172,13 +169,12 @@ public final class DockerNetworkModule
       SortedMap<HostName, NetworkSpec> asked, SortedMap<HostName, NetworkState> seen) {
     return asked.values().stream().allMatch(NetworkSpec::isLocal)
         || seen.entrySet().stream()
-            .anyMatch(
-                one ->
-                    one.getValue().network() instanceof Existing found
-                        && found.scope().equals("local")
-                        && found
-                            .driver()
-                            .equals(requireNonNull(asked.get(one.getKey())).createdDriver()));
+            .anyMatch(one ->
+                one.getValue().network() instanceof Existing found
+                    && found.scope().equals("local")
+                    && found
+                        .driver()
+                        .equals(requireNonNull(asked.get(one.getKey())).createdDriver()));
   }
 
   private static Diagnostic conflictingSpecs(SortedMap<HostName, NetworkSpec> asked) {

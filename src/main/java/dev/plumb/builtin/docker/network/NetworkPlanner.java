@@ -40,15 +40,14 @@ final class NetworkPlanner {
     this.states = states;
     this.unprobed = unprobed;
     Set<String> ids = new HashSet<>();
-    states.forEach(
-        (host, state) -> {
-          if (state.network() instanceof Existing one) {
-            existing.put(host, one);
-            if (!(isWorker(host) && hasManager() && !one.isLocal()) && ids.add(one.id())) {
-              distinct.put(host, one);
-            }
-          }
-        });
+    states.forEach((host, state) -> {
+      if (state.network() instanceof Existing one) {
+        existing.put(host, one);
+        if (!(isWorker(host) && hasManager() && !one.isLocal()) && ids.add(one.id())) {
+          distinct.put(host, one);
+        }
+      }
+    });
   }
 
   /** A worker has a copy of a swarm's network only while it uses it, and cannot change it. */
@@ -131,9 +130,8 @@ final class NetworkPlanner {
     }
     List<HostName> withoutStore =
         states.keySet().stream()
-            .filter(
-                host ->
-                    states.get(host) instanceof NetworkState.Missing missing && !missing.hasStore())
+            .filter(host ->
+                states.get(host) instanceof NetworkState.Missing missing && !missing.hasStore())
             .toList();
     if (!spec.isLocal() && !withoutStore.isEmpty()) {
       return new ClusterPlan.Blocked<>(
@@ -154,14 +152,13 @@ final class NetworkPlanner {
         .filter(host -> states.get(host) instanceof InSwarm node && node.manager())
         .findFirst()
         .map(manager -> needed(List.of(create(manager, "absent", "present")), expected()))
-        .orElseGet(
-            () ->
-                new ClusterPlan.Blocked<>(
-                    Diagnostic.error(
-                        "No manager was reached",
-                        "Only a manager can create the network %s in a swarm, but none of %s is one. Run the task on a manager."
-                            .formatted(spec.name(), HostName.join(states.keySet()))),
-                    true));
+        .orElseGet(() ->
+            new ClusterPlan.Blocked<>(
+                Diagnostic.error(
+                    "No manager was reached",
+                    "Only a manager can create the network %s in a swarm, but none of %s is one. Run the task on a manager."
+                        .formatted(spec.name(), HostName.join(states.keySet()))),
+                true));
   }
 
   private ClusterPlan<NetworkState> planDrift(SortedMap<HostName, List<Change>> drift) {
@@ -177,10 +174,9 @@ final class NetworkPlanner {
               .formatted(spec.name(), lines(drift)));
     }
     List<HostChange> changes = new ArrayList<>(connections(users(), List.of()));
-    drift.forEach(
-        (host, differences) ->
-            Change.withSteps(differences, List.of(NetworkSteps.remove(spec.name().value())))
-                .forEach(change -> changes.add(new HostChange(host, change))));
+    drift.forEach((host, differences) ->
+        Change.withSteps(differences, List.of(NetworkSteps.remove(spec.name().value())))
+            .forEach(change -> changes.add(new HostChange(host, change))));
     changes.add(create(drift.firstKey(), "removed", "recreated"));
     changes.addAll(connections(List.of(), desiredUsers()));
     return needed(changes, expected());
@@ -222,19 +218,13 @@ final class NetworkPlanner {
     return Stream.concat(
             after.stream()
                 .filter(name -> !before.contains(name))
-                .map(
-                    name ->
-                        Change.of(
-                            name, "disconnected", "connected", NetworkSteps.connect(spec, name))),
+                .map(name ->
+                    Change.of(name, "disconnected", "connected", NetworkSteps.connect(spec, name))),
             before.stream()
                 .filter(name -> !after.contains(name))
-                .map(
-                    name ->
-                        Change.of(
-                            name,
-                            "connected",
-                            "disconnected",
-                            NetworkSteps.disconnect(spec, name))))
+                .map(name ->
+                    Change.of(
+                        name, "connected", "disconnected", NetworkSteps.disconnect(spec, name))))
         .map(change -> new HostChange(states.firstKey(), change))
         .toList();
   }
@@ -250,12 +240,11 @@ final class NetworkPlanner {
 
   private ClusterPlan<NetworkState> inUse(String reason) {
     List<String> users = new ArrayList<>();
-    existing.forEach(
-        (host, one) -> {
-          if (!one.users().isEmpty()) {
-            users.add("    on %s: %s".formatted(host, String.join(", ", one.users())));
-          }
-        });
+    existing.forEach((host, one) -> {
+      if (!one.users().isEmpty()) {
+        users.add("    on %s: %s".formatted(host, String.join(", ", one.users())));
+      }
+    });
     unprobed.forEach(host -> users.add("    on %s: unknown, the probe failed".formatted(host)));
     return ClusterPlan.refused(
         "Network is in use",
@@ -286,13 +275,11 @@ final class NetworkPlanner {
 
   private static String lines(SortedMap<HostName, List<Change>> drift) {
     List<String> lines = new ArrayList<>();
-    drift.forEach(
-        (host, differences) ->
-            differences.forEach(
-                one ->
-                    lines.add(
-                        "    %s: %s is %s, not %s"
-                            .formatted(host, one.property(), one.before(), one.after()))));
+    drift.forEach((host, differences) ->
+        differences.forEach(one ->
+            lines.add(
+                "    %s: %s is %s, not %s"
+                    .formatted(host, one.property(), one.before(), one.after()))));
     return String.join("\n", lines);
   }
 }

@@ -86,13 +86,13 @@ sealed interface NetworkState {
     return Probe.of(
         Command.shell(
                 """
-            # docker network inspect
-            %susers=$(timeout 20 docker ps --all --filter "network=$1" --format '{{.Names}}') || exit 1
-            timeout 20 docker info --format '{{json .}}' || exit 1
-            echo $users
-            ids=$(timeout 20 docker network ls --no-trunc --quiet --filter "name=$1") || exit 1
-            [ -z "$ids" ] || timeout 20 docker network inspect $ids
-            """
+                # docker network inspect
+                %susers=$(timeout 20 docker ps --all --filter "network=$1" --format '{{.Names}}') || exit 1
+                timeout 20 docker info --format '{{json .}}' || exit 1
+                echo $users
+                ids=$(timeout 20 docker network ls --no-trunc --quiet --filter "name=$1") || exit 1
+                [ -z "$ids" ] || timeout 20 docker network inspect $ids
+                """
                     .formatted(DockerInspection.FAIL_IF_STOPPED),
                 name.value())
             .concurrent(),

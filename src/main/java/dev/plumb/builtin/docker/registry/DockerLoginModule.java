@@ -281,11 +281,10 @@ public final class DockerLoginModule
   public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
     return spec.username()
         .filter(_ -> spec.state() == Presence.PRESENT)
-        .<Map<String, Value>>map(
-            user ->
-                Map.of(
-                    "login_result",
-                    Value.object("serveraddress", spec.registryUrl(), "username", user)))
+        .<Map<String, Value>>map(user ->
+            Map.of(
+                "login_result",
+                Value.object("serveraddress", spec.registryUrl(), "username", user)))
         .orElse(Map.of());
   }
 }

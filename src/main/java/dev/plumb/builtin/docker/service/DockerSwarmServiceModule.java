@@ -80,14 +80,13 @@ public final class DockerSwarmServiceModule
       return new ClusterPlan.Blocked<>(noManager(sorted), true);
     }
     return managers.values().stream()
-        .map(
-            host ->
-                new SwarmServicePlanner(
-                        requireNonNull(specs.get(host)),
-                        host,
-                        (Managed) requireNonNull(states.get(host)),
-                        states)
-                    .plan())
+        .map(host ->
+            new SwarmServicePlanner(
+                    requireNonNull(specs.get(host)),
+                    host,
+                    (Managed) requireNonNull(states.get(host)),
+                    states)
+                .plan())
         .filter(plan -> !(plan instanceof ClusterPlan.InSync))
         .findFirst()
         .orElseGet(ClusterPlan.InSync::new);
@@ -99,20 +98,19 @@ public final class DockerSwarmServiceModule
       Map<HostName, SwarmServiceSpec> specs, Map<HostName, SwarmServiceState> states) {
     Map<List<String>, Map<String, List<HostName>>> hostsById = new LinkedHashMap<>();
     new TreeMap<>(states)
-        .forEach(
-            (host, state) -> {
-              Optional<String> image = requireNonNull(specs.get(host)).imageOfManager();
-              if (image.isPresent()
-                  && state instanceof Managed managed
-                  && managed.ids().containsKey(SwarmServiceState.IMAGE)) {
-                String id = requireNonNull(managed.ids().get(SwarmServiceState.IMAGE));
-                hostsById
-                    .computeIfAbsent(
-                        List.of(managed.swarmId(), image.get()), _ -> new LinkedHashMap<>())
-                    .computeIfAbsent(id, _ -> new ArrayList<>())
-                    .add(host);
-              }
-            });
+        .forEach((host, state) -> {
+          Optional<String> image = requireNonNull(specs.get(host)).imageOfManager();
+          if (image.isPresent()
+              && state instanceof Managed managed
+              && managed.ids().containsKey(SwarmServiceState.IMAGE)) {
+            String id = requireNonNull(managed.ids().get(SwarmServiceState.IMAGE));
+            hostsById
+                .computeIfAbsent(
+                    List.of(managed.swarmId(), image.get()), _ -> new LinkedHashMap<>())
+                .computeIfAbsent(id, _ -> new ArrayList<>())
+                .add(host);
+          }
+        });
     return hostsById.entrySet().stream()
         .filter(image -> image.getValue().size() > 1)
         .map(image -> otherIds(image.getKey().getLast(), List.copyOf(image.getValue().values())))
@@ -135,17 +133,16 @@ public final class DockerSwarmServiceModule
 
   private static Diagnostic noManager(SortedMap<HostName, SwarmServiceState> states) {
     StringBuilder hosts = new StringBuilder();
-    states.forEach(
-        (host, state) ->
-            hosts.append(
-                "\n    %s %s"
-                    .formatted(
-                        host,
-                        switch (state) {
-                          case SwarmServiceState.Unavailable _ -> "does not run docker";
-                          case SwarmServiceState.NoManager(String reason) -> reason;
-                          case Managed _ -> "declares another service";
-                        })));
+    states.forEach((host, state) ->
+        hosts.append(
+            "\n    %s %s"
+                .formatted(
+                    host,
+                    switch (state) {
+                      case SwarmServiceState.Unavailable _ -> "does not run docker";
+                      case SwarmServiceState.NoManager(String reason) -> reason;
+                      case Managed _ -> "declares another service";
+                    })));
     return Diagnostic.error(
         "No manager was reached",
         "Only a manager of a swarm that has a leader can manage a service:%s\nRun the task on a manager. The module docker_swarm founds and repairs a swarm."

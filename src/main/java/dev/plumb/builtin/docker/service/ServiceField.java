@@ -115,10 +115,8 @@ record ServiceField(String name, List<String> path, Kind kind, Value wanted) {
       return item;
     }
     Map<String, Value> fields = new TreeMap<>(entries.map());
-    fields.replaceAll(
-        (key, field) ->
-            withoutEmpty(
-                key.matches("\\w+Options|DriverConfig") ? withoutEmptyFields(field) : field));
+    fields.replaceAll((key, field) ->
+        withoutEmpty(key.matches("\\w+Options|DriverConfig") ? withoutEmptyFields(field) : field));
     fields.values().removeIf(Value.Null.class::isInstance);
     return Value.map(fields);
   }
@@ -136,9 +134,8 @@ record ServiceField(String name, List<String> path, Kind kind, Value wanted) {
     List<Value> known = old instanceof Value.Items items ? items.list() : List.of();
     return variables instanceof Value.Items items
         ? items.list().stream()
-            .map(
-                one ->
-                    one.toString().split("=", 2)[0] + (known.contains(one) ? "" : " (new value)"))
+            .map(one ->
+                one.toString().split("=", 2)[0] + (known.contains(one) ? "" : " (new value)"))
             .collect(Collectors.joining(", "))
         : "none";
   }

@@ -92,11 +92,8 @@ final class ServiceFields {
         CONTAINER + "Hosts",
         Kind.SET,
         spec.hosts()
-            .map(
-                all ->
-                    all.entrySet().stream()
-                        .map(one -> one.getValue() + " " + one.getKey())
-                        .toList()));
+            .map(all ->
+                all.entrySet().stream().map(one -> one.getValue() + " " + one.getKey()).toList()));
     add("sysctls", CONTAINER + "Sysctls", spec.sysctls());
     add("init", CONTAINER + "Init", Kind.EXPLICIT, spec.init());
     add("read_only", CONTAINER + "ReadOnly", spec.readOnly());
@@ -121,11 +118,10 @@ final class ServiceFields {
         path + "Test",
         check
             .test()
-            .map(
-                test ->
-                    test instanceof Value.Items
-                        ? ServiceOptions.words(test)
-                        : List.of("CMD-SHELL", test.toString())));
+            .map(test ->
+                test instanceof Value.Items
+                    ? ServiceOptions.words(test)
+                    : List.of("CMD-SHELL", test.toString())));
     add("healthcheck.interval", path + "Interval", check.interval());
     add("healthcheck.timeout", path + "Timeout", check.timeout());
     add("healthcheck.retries", path + "Retries", check.retries());
@@ -245,10 +241,8 @@ final class ServiceFields {
                 "DriverConfig",
                 mount
                     .driverConfig()
-                    .map(
-                        driver ->
-                            Value.object(
-                                "Name", driver.name().orElse(""), "Options", driver.options()))
+                    .map(driver ->
+                        Value.object("Name", driver.name().orElse(""), "Options", driver.options()))
                     .orElse(Value.Entries.EMPTY)),
             "TmpfsOptions",
             Value.object(

@@ -183,10 +183,9 @@ final class ServiceOptions {
           || !Set.of("name", "aliases", "options").containsAll(entries.map().keySet())
           || entries
               .get("aliases")
-              .filter(
-                  list ->
-                      !(list instanceof Value.Items items
-                          && items.list().stream().allMatch(Value::isScalar)))
+              .filter(list ->
+                  !(list instanceof Value.Items items
+                      && items.list().stream().allMatch(Value::isScalar)))
               .isPresent()
           || entries.get("options").filter(map -> !(map instanceof Value.Entries)).isPresent()) {
         throw new IllegalArgumentException(
@@ -221,11 +220,10 @@ final class ServiceOptions {
       return new Time(
           PART.matcher(text)
               .results()
-              .mapToLong(
-                  part ->
-                      new BigDecimal(part.group(1))
-                          .multiply(BigDecimal.valueOf(unit(part.group(2))))
-                          .longValue())
+              .mapToLong(part ->
+                  new BigDecimal(part.group(1))
+                      .multiply(BigDecimal.valueOf(unit(part.group(2))))
+                      .longValue())
               .sum());
     }
 

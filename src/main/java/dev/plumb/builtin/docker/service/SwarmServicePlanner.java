@@ -47,12 +47,10 @@ final class SwarmServicePlanner {
     if (spec.state() == Presence.ABSENT) {
       return found
           .service()
-          .map(
-              service ->
-                  needed(
-                      List.of(
-                          Change.of("service", "present", "absent", ServiceSteps.remove(service))),
-                      Optional.empty()))
+          .map(service ->
+              needed(
+                  List.of(Change.of("service", "present", "absent", ServiceSteps.remove(service))),
+                  Optional.empty()))
           .orElseGet(ClusterPlan.InSync::new);
     }
     if (spec.imageOfManager().isPresent() && !found.ids().containsKey(SwarmServiceState.IMAGE)) {
@@ -102,10 +100,9 @@ final class SwarmServicePlanner {
                 .with(
                     "ports",
                     spec.publish().orElse(List.of()).stream()
-                        .map(
-                            port ->
-                                port.publishedPort().map(outer -> outer + ":").orElse("")
-                                    + port.targetPort())
+                        .map(port ->
+                            port.publishedPort().map(outer -> outer + ":").orElse("")
+                                + port.targetPort())
                         .toList())
                 .describe(Change.of("service", "absent", "present"))),
         List.of(ServiceSteps.create(spec, wanted)),

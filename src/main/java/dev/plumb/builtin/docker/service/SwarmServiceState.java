@@ -91,10 +91,9 @@ sealed interface SwarmServiceState {
                         : command.withEnvironment(Map.of("PLUMB_STORED_FILES", "yes"))),
             ended -> read(spec, ended));
     return spec.imageOfManager()
-        .map(
-            name ->
-                service.and(
-                    DockerInspection.probe("image", List.of(name)), SwarmServiceState::withImage))
+        .map(name ->
+            service.and(
+                DockerInspection.probe("image", List.of(name)), SwarmServiceState::withImage))
         .orElse(service);
   }
 

@@ -107,11 +107,10 @@ public final class DockerSwarmModule
       Map<HostName, SwarmSpec> specs, Map<HostName, SwarmState> states) {
     SwarmView view = new SwarmView(new TreeMap<>(specs), new TreeMap<>(states));
     return obstacle(view)
-        .orElseGet(
-            () ->
-                view.shared().state() == SwarmSpec.State.JOIN
-                    ? joinWithTokens(view)
-                    : planOwnSwarm(view));
+        .orElseGet(() ->
+            view.shared().state() == SwarmSpec.State.JOIN
+                ? joinWithTokens(view)
+                : planOwnSwarm(view));
   }
 
   @Override
@@ -129,14 +128,12 @@ public final class DockerSwarmModule
             .anyMatch(spec -> spec.force() && spec.state() == SwarmSpec.State.PRESENT);
     List<NodeRole> tokens =
         Stream.of(NodeRole.values())
-            .filter(
-                role ->
-                    specs.values().stream()
-                        .anyMatch(
-                            spec ->
-                                role == NodeRole.MANAGER
-                                    ? spec.rotateManagerToken()
-                                    : spec.rotateWorkerToken()))
+            .filter(role ->
+                specs.values().stream()
+                    .anyMatch(spec ->
+                        role == NodeRole.MANAGER
+                            ? spec.rotateManagerToken()
+                            : spec.rotateWorkerToken()))
             .toList();
     if (!renews && tokens.isEmpty()) {
       return new ClusterPlan.InSync<>();
@@ -167,10 +164,9 @@ public final class DockerSwarmModule
               SwarmSteps.recover(view.spec(manager)),
               SwarmSteps.awaitLeader()));
     }
-    tokens.forEach(
-        role ->
-            changes.add(
-                Change.of(role + " token", "present", "rotated", SwarmSteps.rotateToken(role))));
+    tokens.forEach(role ->
+        changes.add(
+            Change.of(role + " token", "present", "rotated", SwarmSteps.rotateToken(role))));
     return new ClusterPlan.Needed<>(
         changes.stream().map(change -> new HostChange(manager, change)).toList(), states);
   }
@@ -211,12 +207,11 @@ public final class DockerSwarmModule
     }
     return view.guide()
         .map(manager -> planSettings(view, manager, declared.getFirst()))
-        .orElseGet(
-            () ->
-                blocked(
-                        "No manager was reached",
-                        "Only a manager has the settings of the swarm. Run the task on one.")
-                    .orElseThrow());
+        .orElseGet(() ->
+            blocked(
+                    "No manager was reached",
+                    "Only a manager has the settings of the swarm. Run the task on one.")
+                .orElseThrow());
   }
 
   private static ClusterPlan<SwarmState> planSettings(
@@ -263,13 +258,12 @@ public final class DockerSwarmModule
 
   private static Optional<ClusterPlan<SwarmState>> obstacle(SwarmView view) {
     if (view.specs().values().stream()
-            .map(
-                spec ->
-                    List.of(
-                        Set.copyOf(spec.members()),
-                        spec.prune(),
-                        spec.recoverFrom(),
-                        spec.state() == SwarmSpec.State.JOIN))
+            .map(spec ->
+                List.of(
+                    Set.copyOf(spec.members()),
+                    spec.prune(),
+                    spec.recoverFrom(),
+                    spec.state() == SwarmSpec.State.JOIN))
             .distinct()
             .count()
         > 1) {

@@ -42,11 +42,10 @@ final class NodePlanner {
     this.guide = guide;
     this.nodes = view.member(guide).nodes();
     view.members()
-        .forEach(
-            (host, member) ->
-                nodes.stream()
-                    .filter(node -> node.id().equals(member.nodeId()))
-                    .forEach(node -> current.put(host, node)));
+        .forEach((host, member) ->
+            nodes.stream()
+                .filter(node -> node.id().equals(member.nodeId()))
+                .forEach(node -> current.put(host, node)));
   }
 
   List<SwarmNode> voters() {
@@ -86,9 +85,8 @@ final class NodePlanner {
       return Optional.empty();
     }
     if (strangers.stream()
-        .allMatch(
-            host ->
-                view.leaves(host) && (view.spec(host).force() || !view.member(host).manager()))) {
+        .allMatch(host ->
+            view.leaves(host) && (view.spec(host).force() || !view.member(host).manager()))) {
       return Optional.of(view.leave(strangers, true));
     }
     return Optional.of(
@@ -98,7 +96,8 @@ final class NodePlanner {
             The swarm of %s does not list %s: that is another swarm, a node that was removed, or a join that did not finish.
             %s
             Decide which swarm stays. To take a host out of the other one, which ends its containers there, run on it:
-                docker swarm leave --force"""
+                docker swarm leave --force\
+            """
                 .formatted(guide, HostName.join(strangers), view.describe())));
   }
 
@@ -115,10 +114,8 @@ final class NodePlanner {
                 .filter(host -> view.spec(host).newRole() == NodeRole.MANAGER)
                 .count()
             + current.keySet().stream()
-                .filter(
-                    host ->
-                        wantedRole(host) == NodeRole.MANAGER
-                            && node(host).role() == NodeRole.WORKER)
+                .filter(host ->
+                    wantedRole(host) == NodeRole.MANAGER && node(host).role() == NodeRole.WORKER)
                 .count();
     List<SwarmNode> staying =
         nodes.stream()
@@ -167,7 +164,8 @@ final class NodePlanner {
               """
               %s does not become a ready %s. The managers list it as %s%s.
               Check that the nodes reach the managers on TCP port 2377, and read on %s:
-                  journalctl -u docker.service -n 50"""
+                  journalctl -u docker.service -n 50\
+              """
                   .formatted(
                       host,
                       node.role(),
@@ -188,18 +186,17 @@ final class NodePlanner {
   private Optional<ClusterPlan<SwarmState>> label() {
     List<HostChange> changes = new ArrayList<>();
     List<SwarmNode> after = new ArrayList<>(nodes);
-    current.forEach(
-        (host, node) -> {
-          if (!node.owner().equals(host.value())) {
-            changes.add(
-                onGuide(
-                    "label %s of %s".formatted(SwarmNode.OWNER, host),
-                    node.owner().isEmpty() ? "absent" : node.owner(),
-                    host,
-                    List.of(SwarmSteps.label(node, host))));
-            after.set(after.indexOf(node), node.withOwner(host));
-          }
-        });
+    current.forEach((host, node) -> {
+      if (!node.owner().equals(host.value())) {
+        changes.add(
+            onGuide(
+                "label %s of %s".formatted(SwarmNode.OWNER, host),
+                node.owner().isEmpty() ? "absent" : node.owner(),
+                host,
+                List.of(SwarmSteps.label(node, host))));
+        after.set(after.indexOf(node), node.withOwner(host));
+      }
+    });
     return changes.isEmpty() ? Optional.empty() : Optional.of(view.round(changes, after, Map.of()));
   }
 
@@ -258,16 +255,15 @@ final class NodePlanner {
   private Optional<ClusterPlan<SwarmState>> join() {
     return view.newcomers().stream()
         .findFirst()
-        .map(
-            host -> {
-              SwarmSpec spec = view.spec(host);
-              SwarmNode node = view.newNode(host);
-              Step step = SwarmSteps.join(spec, guide, node(guide).managerAddress());
-              return view.round(
-                  List.of(new HostChange(host, Change.of("swarm", "none", spec.newRole(), step))),
-                  Stream.concat(nodes.stream(), Stream.of(node)).toList(),
-                  Map.of(host, node.id()));
-            });
+        .map(host -> {
+          SwarmSpec spec = view.spec(host);
+          SwarmNode node = view.newNode(host);
+          Step step = SwarmSteps.join(spec, guide, node(guide).managerAddress());
+          return view.round(
+              List.of(new HostChange(host, Change.of("swarm", "none", spec.newRole(), step))),
+              Stream.concat(nodes.stream(), Stream.of(node)).toList(),
+              Map.of(host, node.id()));
+        });
   }
 
   private Optional<ClusterPlan<SwarmState>> promote() {
@@ -283,29 +279,24 @@ final class NodePlanner {
     return current.keySet().stream()
         .filter(host -> wantedRole(host) == role && node(host).role() != role)
         .min(Comparator.comparing(guide::equals))
-        .map(
-            host -> {
-              SwarmNode node = node(host);
-              HostName actor =
-                  view.members(member -> !member.nodes().isEmpty()).stream()
-                      .filter(other -> !other.equals(host))
-                      .findFirst()
-                      .orElse(guide);
-              return view.round(
-                  List.of(
-                      new HostChange(
-                          actor,
-                          Change.of(
-                              "role of " + host,
-                              node.role(),
-                              role,
-                              SwarmSteps.setRole(node, role))),
-                      new HostChange(
-                          host,
-                          Change.of("swarm", node.role(), role, SwarmSteps.awaitOwnRole(role)))),
-                  nodes.stream().map(one -> one.equals(node) ? one.withRole(role) : one).toList(),
-                  Map.of());
-            });
+        .map(host -> {
+          SwarmNode node = node(host);
+          HostName actor =
+              view.members(member -> !member.nodes().isEmpty()).stream()
+                  .filter(other -> !other.equals(host))
+                  .findFirst()
+                  .orElse(guide);
+          return view.round(
+              List.of(
+                  new HostChange(
+                      actor,
+                      Change.of(
+                          "role of " + host, node.role(), role, SwarmSteps.setRole(node, role))),
+                  new HostChange(
+                      host, Change.of("swarm", node.role(), role, SwarmSteps.awaitOwnRole(role)))),
+              nodes.stream().map(one -> one.equals(node) ? one.withRole(role) : one).toList(),
+              Map.of());
+        });
   }
 
   /** A manager that leaves becomes a worker first. */

@@ -83,15 +83,14 @@ final class SwarmPlanner {
           """
           No host that was reached is in a swarm, but another one may be, and plumb does not found a second swarm beside it:
           %s
-          Run again with all hosts. If a host is lost for good, remove it from the inventory."""
+          Run again with all hosts. If a host is lost for good, remove it from the inventory.\
+          """
               .formatted(view.describe()));
     }
     List<HostName> withData =
         view.states().keySet().stream()
-            .filter(
-                host ->
-                    view.states().get(host) instanceof SwarmState.Outside(boolean hasData)
-                        && hasData)
+            .filter(host ->
+                view.states().get(host) instanceof SwarmState.Outside(boolean hasData) && hasData)
             .toList();
     if (!withData.isEmpty()) {
       return ClusterPlan.refused(
@@ -99,7 +98,8 @@ final class SwarmPlanner {
           """
           docker on %s is in no swarm, but still has the data of one, which a new swarm would erase. To return to that swarm, run there:
               systemctl restart docker
-          A swarm with autolock then needs "docker swarm unlock". To begin again, stop docker and move /var/lib/docker/swarm away."""
+          A swarm with autolock then needs "docker swarm unlock". To begin again, stop docker and move /var/lib/docker/swarm away.\
+          """
               .formatted(HostName.join(withData)));
     }
     Optional<HostName> founder =
@@ -130,10 +130,9 @@ final class SwarmPlanner {
     }
     boolean workersAsDeclared =
         view.members().keySet().stream()
-            .allMatch(
-                host ->
-                    view.member(host).problem().isEmpty()
-                        && view.spec(host).role().orElse(NodeRole.WORKER) == NodeRole.WORKER);
+            .allMatch(host ->
+                view.member(host).problem().isEmpty()
+                    && view.spec(host).role().orElse(NodeRole.WORKER) == NodeRole.WORKER);
     boolean managedElsewhere = !view.unseen().isEmpty() || view.shared().members().isEmpty();
     if (workersAsDeclared && view.newcomers().isEmpty() && managedElsewhere) {
       return new ClusterPlan.InSync<>();
@@ -144,7 +143,8 @@ final class SwarmPlanner {
         Only a manager can change the swarm, and plumb does not found a second swarm beside it:
         %s
         Run again with a manager among the hosts. If all managers are lost, so are the services. To begin again, take the remaining hosts out with "state: absent", or run on each:
-            docker swarm leave"""
+            docker swarm leave\
+        """
             .formatted(view.describe()));
   }
 
@@ -164,7 +164,8 @@ final class SwarmPlanner {
               %s
               %s reports: %s
               Check that they reach each other on TCP port 2377, and read on each:
-                  journalctl -u docker.service -n 50"""
+                  journalctl -u docker.service -n 50\
+              """
                   .formatted(view.describe(), managers.getFirst(), first.problem())));
     }
     if (source.isPresent()) {
@@ -182,7 +183,8 @@ final class SwarmPlanner {
         Its containers keep running. plumb does not found a second swarm beside it. The ways out:
           - Bring the missing managers back with their /var/lib/docker/swarm, and run again.
           - If their data is lost, continue from one manager's data, for one run: "recover_from: %s" (in the cluster's playbooks: -e swarm_recover_from=%s). Changes that only the lost managers had are lost.
-          - Dissolve the swarm with its services: "state: absent" and "force: true" on all hosts."""
+          - Dissolve the swarm with its services: "state: absent" and "force: true" on all hosts.\
+        """
             .formatted(known, known / 2 + 1, view.describe(), survivor, survivor));
   }
 
@@ -199,7 +201,8 @@ final class SwarmPlanner {
           """
           The hosts that were not reached may have a quorum among themselves, and a recovery would split the swarm in two:
           %s
-          Run again with all hosts. If a host is lost for good, remove it from the inventory."""
+          Run again with all hosts. If a host is lost for good, remove it from the inventory.\
+          """
               .formatted(view.describe()));
     }
     List<HostChange> changes = new ArrayList<>();
@@ -216,20 +219,19 @@ final class SwarmPlanner {
     Map<HostName, String> moved = new TreeMap<>();
     List<SwarmNode> nodes = new ArrayList<>();
     view.members()
-        .forEach(
-            (host, member) -> {
-              if (member.manager() && !host.equals(source)) {
-                changes.add(view.left(host, true));
-                moved.put(host, "");
-              } else {
-                SwarmNode node =
-                    view.newNode(host)
-                        .withOwner(host)
-                        .withRole(member.manager() ? NodeRole.MANAGER : NodeRole.WORKER);
-                nodes.add(node);
-                moved.put(host, node.id());
-              }
-            });
+        .forEach((host, member) -> {
+          if (member.manager() && !host.equals(source)) {
+            changes.add(view.left(host, true));
+            moved.put(host, "");
+          } else {
+            SwarmNode node =
+                view.newNode(host)
+                    .withOwner(host)
+                    .withRole(member.manager() ? NodeRole.MANAGER : NodeRole.WORKER);
+            nodes.add(node);
+            moved.put(host, node.id());
+          }
+        });
     return view.round(changes, nodes, moved);
   }
 }

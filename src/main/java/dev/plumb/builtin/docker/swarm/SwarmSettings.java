@@ -117,20 +117,17 @@ record SwarmSettings(
         .ifPresent(_ -> changes.add(Change.of("signing_ca_cert", "different", "as declared")));
     labels
         .filter(all -> !all.equals(found.map("Labels")))
-        .ifPresent(
-            all ->
-                changes.add(
-                    Change.of("labels", new TreeMap<>(found.map("Labels")), new TreeMap<>(all))));
+        .ifPresent(all ->
+            changes.add(
+                Change.of("labels", new TreeMap<>(found.map("Labels")), new TreeMap<>(all))));
     for (Setting one : numbers()) {
       JsonView section = found.object(one.section());
       long now = section.number(one.key());
       one.desired()
           .filter(number -> number.longValue() != now)
-          .ifPresent(
-              number ->
-                  changes.add(
-                      Change.of(
-                          one.name(), found.json().map().isEmpty() ? "default" : now, number)));
+          .ifPresent(number ->
+              changes.add(
+                  Change.of(one.name(), found.json().map().isEmpty() ? "default" : now, number)));
     }
     return changes;
   }
@@ -139,19 +136,18 @@ record SwarmSettings(
   Value.Entries setIn(JsonView found) {
     Map<String, Value> all = new LinkedHashMap<>(found.json().map());
     labels.ifPresent(given -> all.put("Labels", Value.of(given)));
-    signingCaCert.ifPresent(
-        certificate ->
-            all.put(
-                "CAConfig",
-                found
-                    .object("CAConfig")
-                    .json()
-                    .overriddenBy(
-                        Value.object(
-                            "SigningCACert",
-                            certificate,
-                            "SigningCAKey",
-                            signingCaKey.orElseThrow().reveal()))));
+    signingCaCert.ifPresent(certificate ->
+        all.put(
+            "CAConfig",
+            found
+                .object("CAConfig")
+                .json()
+                .overriddenBy(
+                    Value.object(
+                        "SigningCACert",
+                        certificate,
+                        "SigningCAKey",
+                        signingCaKey.orElseThrow().reveal()))));
     for (Setting one : numbers()) {
       if (one.desired().isPresent()) {
         Map<String, Value> section =

@@ -72,10 +72,10 @@ final class SwarmSteps {
             .limited(
                 Command.shell(
                     """
-                # docker swarm join
-                %sread -r token || { echo 'The manager sent no join token.' >&2; exit 1; }
-                printf '{"JoinToken":"%%s",%%s' "$token" "${1#?}" | api /swarm/join --data-binary @-
-                """
+                    # docker swarm join
+                    %sread -r token || { echo 'The manager sent no join token.' >&2; exit 1; }
+                    printf '{"JoinToken":"%%s",%%s' "$token" "${1#?}" | api /swarm/join --data-binary @-
+                    """
                         .formatted(EngineApi.FUNCTION),
                     JsonWriter.write(Value.map(joinRequest(spec, List.of(managerAddress)))))),
         new StreamSource.CommandOutput(

@@ -52,12 +52,11 @@ record SwarmView(SortedMap<HostName, SwarmSpec> specs, SortedMap<HostName, Swarm
   /** Returns the probed hosts that are in a swarm. */
   SortedMap<HostName, Member> members() {
     SortedMap<HostName, Member> members = new TreeMap<>();
-    states.forEach(
-        (host, state) -> {
-          if (state instanceof Member member) {
-            members.put(host, member);
-          }
-        });
+    states.forEach((host, state) -> {
+      if (state instanceof Member member) {
+        members.put(host, member);
+      }
+    });
     return members;
   }
 
@@ -137,15 +136,14 @@ record SwarmView(SortedMap<HostName, SwarmSpec> specs, SortedMap<HostName, Swarm
     SwarmState.Swarm swarm =
         guide().map(host -> member(host).swarm()).orElse(SwarmState.Swarm.UNKNOWN);
     Map<HostName, SwarmState> expected = new TreeMap<>(states);
-    ids.forEach(
-        (host, id) -> {
-          boolean manages = managers.contains(id);
-          expected.put(
-              host,
-              id.isEmpty()
-                  ? new SwarmState.Outside()
-                  : new Member(id, "", manages, managers, "", manages ? nodes : List.of(), swarm));
-        });
+    ids.forEach((host, id) -> {
+      boolean manages = managers.contains(id);
+      expected.put(
+          host,
+          id.isEmpty()
+              ? new SwarmState.Outside()
+              : new Member(id, "", manages, managers, "", manages ? nodes : List.of(), swarm));
+    });
     return new ClusterPlan.Needed<>(changes, expected);
   }
 

@@ -184,10 +184,8 @@ public record ContainerUndo(String module, boolean isProject, String name, Docke
                   Stream.of("former image " + each.imageName()).filter(_ -> isImageLost),
                   each.volumes().filter(volume -> !volumes.contains(volume)).map("volume "::concat),
                   each.networks().stream()
-                      .filter(
-                          network ->
-                              !networks.contains(network)
-                                  && !former.networks().containsKey(network))
+                      .filter(network ->
+                          !networks.contains(network) && !former.networks().containsKey(network))
                       .map("network "::concat))
               .flatMap(all -> all)
               .findFirst();
@@ -206,20 +204,18 @@ public record ContainerUndo(String module, boolean isProject, String name, Docke
     List<Change> changes =
         former.inOrder().stream()
             .filter(each -> each.state().equals(SavedContainer.RUNNING))
-            .filter(
-                each ->
-                    now.named(each.name())
-                        .filter(present -> present.settings().equals(each.settings()))
-                        .filter(present -> !present.isMadeFrom(each.id()))
-                        .filter(present -> which.equals(ALL) || !present.id().equals(each.id()))
-                        .isPresent())
-            .map(
-                each ->
-                    Change.of(
-                        each.name(),
-                        SavedContainer.RUNNING,
-                        ChangeWords.RESTARTED,
-                        new Step.Run(Command.shell(RESTART, each.name()).withTimeout(LIMIT))))
+            .filter(each ->
+                now.named(each.name())
+                    .filter(present -> present.settings().equals(each.settings()))
+                    .filter(present -> !present.isMadeFrom(each.id()))
+                    .filter(present -> which.equals(ALL) || !present.id().equals(each.id()))
+                    .isPresent())
+            .map(each ->
+                Change.of(
+                    each.name(),
+                    SavedContainer.RUNNING,
+                    ChangeWords.RESTARTED,
+                    new Step.Run(Command.shell(RESTART, each.name()).withTimeout(LIMIT))))
             .toList();
     return changes.isEmpty()
         ? Plan.inSync()

@@ -147,13 +147,11 @@ public record Containers(List<SavedContainer> members, SortedMap<String, JsonVie
     // Each is SERVICE:CONDITION:RESTART.
     List<String> needs = List.of(container.label("com.docker.compose.depends_on").split(","));
     return members.stream()
-        .filter(
-            each ->
-                needs.stream()
-                    .anyMatch(
-                        need ->
-                            (need + ":").startsWith(each.label(SERVICE) + ":" + condition)
-                                && !need.isEmpty()));
+        .filter(each ->
+            needs.stream()
+                .anyMatch(need ->
+                    (need + ":").startsWith(each.label(SERVICE) + ":" + condition)
+                        && !need.isEmpty()));
   }
 
   /** Returns the members of some services, or all. */

@@ -52,14 +52,13 @@ final class RestorePlanner {
     this.tagged = tagged;
     former
         .networks()
-        .forEach(
-            (name, network) -> {
-              // compose has the digest of a network's settings in a label.
-              JsonView present = now.networks().get(name);
-              if (present == null || !present.map("Labels").equals(network.map("Labels"))) {
-                newNetworks.add(name);
-              }
-            });
+        .forEach((name, network) -> {
+          // compose has the digest of a network's settings in a label.
+          JsonView present = now.networks().get(name);
+          if (present == null || !present.map("Labels").equals(network.map("Labels"))) {
+            newNetworks.add(name);
+          }
+        });
     for (SavedContainer each : former.inOrder()) {
       if (now.named(each.name()).filter(each::isReachableFrom).isEmpty()
           || each.shared().anyMatch(replaced::contains)
@@ -116,9 +115,8 @@ final class RestorePlanner {
           Change.of(
               name,
               present
-                  .map(
-                      each ->
-                          each.image().equals(container.image()) ? "other settings" : "other image")
+                  .map(each ->
+                      each.image().equals(container.image()) ? "other settings" : "other image")
                   .orElse("absent"),
               "as before"));
       // The present one keeps running if docker rejects the request.

@@ -126,10 +126,8 @@ public final class DockerVolumeModule
           }
           return Reading.of(
               JsonView.parseObject(answer.out())
-                  .map(
-                      shown ->
-                          new Volume(
-                              shown.text("Driver"), shown.map("Options"), shown.map("Labels"))));
+                  .map(shown ->
+                      new Volume(shown.text("Driver"), shown.map("Options"), shown.map("Labels"))));
         });
   }
 

@@ -47,9 +47,8 @@ record FirstSource(String own, String ofFile, String inDirectory, boolean isForc
   private static String digest(DownloadUrl url, Map<String, Object> spec) {
     SortedMap<String, String> settings = new TreeMap<>();
     ((Map<?, ?>) Objects.requireNonNull(spec.get("headers")))
-        .forEach(
-            (name, value) ->
-                settings.put(name.toString().toLowerCase(Locale.ROOT), value.toString()));
+        .forEach((name, value) ->
+            settings.put(name.toString().toLowerCase(Locale.ROOT), value.toString()));
     settings.keySet().removeIf(name -> name.equals("cookie") || Credentials.isName(name));
     if (spec.get("http") instanceof HttpOptions http && !http.decompresses()) {
       settings.put("", "compressed");

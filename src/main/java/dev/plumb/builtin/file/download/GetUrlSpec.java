@@ -109,12 +109,11 @@ record GetUrlSpec(
       throw new IllegalArgumentException("takes only one of \"checksum\" and \"sha256sum\"");
     }
     checksum = checksum.or(() -> sha256sum.map(digits -> Checksum.of("sha256:" + digits)));
-    headers.forEach(
-        (name, value) -> {
-          if ((name + value).contains("\n")) {
-            throw new IllegalArgumentException("takes headers of one line, unlike " + name);
-          }
-        });
+    headers.forEach((name, value) -> {
+      if ((name + value).contains("\n")) {
+        throw new IllegalArgumentException("takes headers of one line, unlike " + name);
+      }
+    });
     http.checkRedirects(headers);
     // Roles pass empty strings for "no login".
     urlUsername = urlUsername.filter(name -> !name.isEmpty());

@@ -79,13 +79,12 @@ record ServerAnswers(
                       directory.child(lines[0]).value(), Exec.Exited.of(0, lines[3], ""));
           Optional<String> digest =
               Optional.of(lines[1].split(" ")[0]).filter(digits -> !digits.isEmpty());
-          return entry.map(
-              found ->
-                  Optional.of(
-                      new Named(
-                          lines[0],
-                          new DownloadTarget(found, DIRECTORY, digest),
-                          DownloadSource.parse(lines[2]))));
+          return entry.map(found ->
+              Optional.of(
+                  new Named(
+                      lines[0],
+                      new DownloadTarget(found, DIRECTORY, digest),
+                      DownloadSource.parse(lines[2]))));
         });
   }
 

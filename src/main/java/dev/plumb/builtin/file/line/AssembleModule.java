@@ -112,12 +112,11 @@ public final class AssembleModule
       return NONE;
     }
     return FileEntry.probe(spec.dest().value())
-        .map(
-            entry ->
-                Optional.of(
-                        "%s is a symbolic link. Ansible replaces it with a file; plumb overwrites the file to which it leads. Name that file in \"dest\", or remove the link first."
-                            .formatted(spec.dest()))
-                    .filter(_ -> entry instanceof FileEntry.Link));
+        .map(entry ->
+            Optional.of(
+                    "%s is a symbolic link. Ansible replaces it with a file; plumb overwrites the file to which it leads. Name that file in \"dest\", or remove the link first."
+                        .formatted(spec.dest()))
+                .filter(_ -> entry instanceof FileEntry.Link));
   }
 
   @Override
@@ -252,23 +251,21 @@ public final class AssembleModule
 
   private static Bytes assembled(Spec spec, SortedMap<String, Bytes> fragments) {
     StringBuilder all = new StringBuilder();
-    fragments.forEach(
-        (name, content) -> {
-          if (isOmitted(spec, name)) {
-            return;
-          }
-          // One character for each byte, so that any content passes.
-          if (!all.isEmpty()) {
-            endLine(all);
-            spec.delimiter()
-                .ifPresent(
-                    text -> {
-                      all.append(Bytes.line(text.replace("\\n", "\n")));
-                      endLine(all);
-                    });
-          }
-          all.append(new String(content.toArray(), StandardCharsets.ISO_8859_1));
-        });
+    fragments.forEach((name, content) -> {
+      if (isOmitted(spec, name)) {
+        return;
+      }
+      // One character for each byte, so that any content passes.
+      if (!all.isEmpty()) {
+        endLine(all);
+        spec.delimiter()
+            .ifPresent(text -> {
+              all.append(Bytes.line(text.replace("\\n", "\n")));
+              endLine(all);
+            });
+      }
+      all.append(new String(content.toArray(), StandardCharsets.ISO_8859_1));
+    });
     return Bytes.of(all.toString().getBytes(StandardCharsets.ISO_8859_1));
   }
 

@@ -163,11 +163,10 @@ record IniEdit(IniFileModule.Spec spec) {
   /** The wanted line if the old one may stay in its place, else the old one. */
   private String same(String old) {
     return wantedLines().stream()
-        .filter(
-            line ->
-                spec.ignoreSpaces()
-                    ? line.replaceAll("\\s", "").equals(old.replaceAll("\\s", ""))
-                    : line.equals(old) || line.equals(old.replace("= \n", "=\n")))
+        .filter(line ->
+            spec.ignoreSpaces()
+                ? line.replaceAll("\\s", "").equals(old.replaceAll("\\s", ""))
+                : line.equals(old) || line.equals(old.replace("= \n", "=\n")))
         .findFirst()
         .orElse(old);
   }
@@ -205,12 +204,10 @@ record IniEdit(IniFileModule.Spec spec) {
 
   private boolean hasSectionValues(List<String> section) {
     return spec.sectionHasValues().stream()
-        .allMatch(
-            own ->
-                section.stream()
-                    .anyMatch(
-                        line ->
-                            assigns(LineEdit.withoutEnding(line), own.option(), own.accepted())));
+        .allMatch(own ->
+            section.stream()
+                .anyMatch(
+                    line -> assigns(LineEdit.withoutEnding(line), own.option(), own.accepted())));
   }
 
   /** Returns the message for a change, in the words of Ansible. */

@@ -145,12 +145,11 @@ public final class IniFileModule
       return NONE;
     }
     return FileEntry.probe(spec.path().value())
-        .map(
-            entry ->
-                Optional.of(
-                        "%s is a symbolic link. Ansible replaces it with a file; plumb edits the file to which it leads. To get that with both, set \"follow: true\"."
-                            .formatted(spec.path()))
-                    .filter(_ -> entry instanceof FileEntry.Link));
+        .map(entry ->
+            Optional.of(
+                    "%s is a symbolic link. Ansible replaces it with a file; plumb edits the file to which it leads. To get that with both, set \"follow: true\"."
+                        .formatted(spec.path()))
+                .filter(_ -> entry instanceof FileEntry.Link));
   }
 
   @Override

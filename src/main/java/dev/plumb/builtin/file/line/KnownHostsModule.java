@@ -207,10 +207,9 @@ public final class KnownHostsModule
       boolean present = spec.state() == Presence.PRESENT;
       if (!present || old.stream().noneMatch(line -> Line.of(line).isSame(key))) {
         // Several keys of one type in "key" do not replace each other.
-        lines.removeIf(
-            line ->
-                old.contains(line)
-                    && !(present && given.stream().map(Line::of).anyMatch(Line.of(line)::isSame)));
+        lines.removeIf(line ->
+            old.contains(line)
+                && !(present && given.stream().map(Line::of).anyMatch(Line.of(line)::isSame)));
         if (present) {
           lines.add(wanted);
         }

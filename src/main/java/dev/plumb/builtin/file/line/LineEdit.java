@@ -85,11 +85,10 @@ record LineEdit(LineInFileSpec spec) {
   private List<String> absent(List<String> lines) {
     boolean byPattern = spec.regexp().isPresent() || spec.searchString().isPresent();
     return lines.stream()
-        .filter(
-            line ->
-                byPattern
-                    ? !spec.matches(searched(line))
-                    : !withoutEnding(line).equals(spec.line().orElseThrow()))
+        .filter(line ->
+            byPattern
+                ? !spec.matches(searched(line))
+                : !withoutEnding(line).equals(spec.line().orElseThrow()))
         .toList();
   }
 

@@ -49,10 +49,9 @@ record LinePattern(String text, Pattern pattern) {
   /** The template with {@code \1} and {@code \g<name>} replaced by what was found in the line. */
   String expand(String template, String line, Language language) {
     return PythonPattern.search(() -> BoundedRegex.matcher(pattern, line).results().findFirst())
-        .map(
-            found ->
-                PythonPattern.substitute(
-                    template, found, !AnsibleRule.MISSING_GROUP_FAILS.appliesTo(language)))
+        .map(found ->
+            PythonPattern.substitute(
+                template, found, !AnsibleRule.MISSING_GROUP_FAILS.appliesTo(language)))
         .orElse(template);
   }
 

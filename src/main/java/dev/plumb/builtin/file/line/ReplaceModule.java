@@ -145,19 +145,16 @@ public final class ReplaceModule
 
   private static String replaced(Spec spec, String text, String replacement) {
     return section(spec, text)
-        .map(
-            part ->
-                text.substring(0, part.from())
-                    + part.in(text)
-                        .replaceAll(
-                            found ->
-                                Matcher.quoteReplacement(
-                                    PythonPattern.substitute(
-                                        replacement,
-                                        found,
-                                        !AnsibleRule.MISSING_GROUP_FAILS.appliesTo(
-                                            spec.language()))))
-                    + text.substring(part.to()))
+        .map(part ->
+            text.substring(0, part.from())
+                + part.in(text)
+                    .replaceAll(found ->
+                        Matcher.quoteReplacement(
+                            PythonPattern.substitute(
+                                replacement,
+                                found,
+                                !AnsibleRule.MISSING_GROUP_FAILS.appliesTo(spec.language()))))
+                + text.substring(part.to()))
         .orElse(text);
   }
 

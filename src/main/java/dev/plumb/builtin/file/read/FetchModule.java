@@ -99,15 +99,14 @@ public final class FetchModule
             DigestAlgorithm.SHA256.probeIfReadable(spec.src()).map(sum -> sum.map(Sha256::new)),
             digests,
             Source::new)
-        .flatMap(
-            source -> {
-              LocalDestination.Copy copy = LocalDestination.Copy.find(spec.copy());
-              return copy.problem().isPresent()
-                  ? Reading.unreadable(
-                      "%s on the control machine cannot be read: %s"
-                          .formatted(copy.path(), copy.problem().get()))
-                  : Reading.of(new Found(source, copy));
-            });
+        .flatMap(source -> {
+          LocalDestination.Copy copy = LocalDestination.Copy.find(spec.copy());
+          return copy.problem().isPresent()
+              ? Reading.unreadable(
+                  "%s on the control machine cannot be read: %s"
+                      .formatted(copy.path(), copy.problem().get()))
+              : Reading.of(new Found(source, copy));
+        });
   }
 
   @Override
@@ -170,11 +169,10 @@ public final class FetchModule
     found
         .source()
         .digests()
-        .forEach(
-            (key, sum) -> {
-              result.put(key, sum);
-              result.put("remote_" + key, sum);
-            });
+        .forEach((key, sum) -> {
+          result.put(key, sum);
+          result.put("remote_" + key, sum);
+        });
     return result;
   }
 

@@ -147,11 +147,10 @@ record FindSpec(
 
   private boolean matches(List<String> any, String name) {
     return any.stream()
-        .anyMatch(
-            text ->
-                useRegex
-                    ? BoundedRegex.matcher(regex(text), name).find()
-                    : BoundedRegex.matcher(Wildcards.compile(text), name).matches());
+        .anyMatch(text ->
+            useRegex
+                ? BoundedRegex.matcher(regex(text), name).find()
+                : BoundedRegex.matcher(Wildcards.compile(text), name).matches());
   }
 
   /** Conditions for find that no wanted file violates, so that it does not read all others. */

@@ -191,13 +191,12 @@ public final class PipModule
     return Footprint.NONE
         .with(
             spec.packages().stream()
-                .map(
-                    name ->
-                        ResourceUse.of(
-                                Resource.of(
-                                    PythonPackages.KIND, place + name.split("[ <=>~!\\[]", 2)[0]),
-                                present)
-                            .with("conditions", PipRequirement.of(name).conditions())))
+                .map(name ->
+                    ResourceUse.of(
+                            Resource.of(
+                                PythonPackages.KIND, place + name.split("[ <=>~!\\[]", 2)[0]),
+                            present)
+                        .with("conditions", PipRequirement.of(name).conditions())))
         .with(PathUse.Access.READS, absolute(spec.requirements()))
         .with(PathUse.Access.AFFECTS, spec.virtualenv().stream())
         .with(present ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
@@ -211,9 +210,8 @@ public final class PipModule
                 Stream.concat(
                     spec.name().orElse(List.of()).stream(),
                     spec.requirements().stream()
-                        .flatMap(
-                            file ->
-                                spec.chdir().stream().map(directory -> directory + "/" + file))))
+                        .flatMap(file ->
+                            spec.chdir().stream().map(directory -> directory + "/" + file))))
             .with(
                 PathUse.Access.NEEDS,
                 spec.virtualenv().stream().map(path -> path.child("pyvenv.cfg")));

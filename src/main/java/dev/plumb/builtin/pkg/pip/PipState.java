@@ -81,10 +81,9 @@ record PipState(
                         .collect(Collectors.joining("\n")),
                     "PLUMB_LATEST",
                     spec.packages().stream()
-                        .filter(
-                            one ->
-                                spec.state() == PipModule.State.LATEST
-                                    && PipRequirement.of(one).isKnown())
+                        .filter(one ->
+                            spec.state() == PipModule.State.LATEST
+                                && PipRequirement.of(one).isKnown())
                         .collect(Collectors.joining("\n")),
                     "PLUMB_NO_DEPS",
                     spec.extraArgs().orElse("").contains("--no-dep") ? "yes" : ""));
@@ -103,11 +102,10 @@ record PipState(
                 parts[0]
                     .lines()
                     .skip(1)
-                    .map(
-                        line ->
-                            line.replaceFirst("(^|\\s+)#.*$", "")
-                                .replaceAll("--hash[= ]\\S+|\\\\$", "")
-                                .strip())
+                    .map(line ->
+                        line.replaceFirst("(^|\\s+)#.*$", "")
+                            .replaceAll("--hash[= ]\\S+|\\\\$", "")
+                            .strip())
                     .filter(line -> !line.isEmpty() && !line.matches(SETTING))
                     .toList());
     if (parts.length < 2 || parts[1].isBlank()) {

@@ -196,11 +196,10 @@ public enum Py {
     if (left instanceof Map<?, ?> a && right instanceof Map<?, ?> b) {
       return a.size() == b.size()
           && a.entrySet().stream()
-              .allMatch(
-                  entry -> {
-                    Object other = b.get(entry.getKey());
-                    return other != null && equal(entry.getValue(), other);
-                  });
+              .allMatch(entry -> {
+                Object other = b.get(entry.getKey());
+                return other != null && equal(entry.getValue(), other);
+              });
     }
     return left.equals(right);
   }

@@ -123,16 +123,14 @@ public final class PyOperators {
   }
 
   public static PyError missing(Object of, Object key) {
-    return PyError.undefined(
-        () ->
-            of instanceof Map<?, ?> map
-                ? "The mapping has no key %s.%s"
-                    .formatted(
-                        Py.repr(key),
-                        DidYouMean.suggestion(
-                            Py.str(key), map.keySet().stream().map(Py::str).toList()))
-                : "A value of type %s has no item or attribute %s."
-                    .formatted(Py.typeName(of), Py.repr(key)));
+    return PyError.undefined(() ->
+        of instanceof Map<?, ?> map
+            ? "The mapping has no key %s.%s"
+                .formatted(
+                    Py.repr(key),
+                    DidYouMean.suggestion(Py.str(key), map.keySet().stream().map(Py::str).toList()))
+            : "A value of type %s has no item or attribute %s."
+                .formatted(Py.typeName(of), Py.repr(key)));
   }
 
   private static @Nullable Object ownItem(Object of, Object key) {

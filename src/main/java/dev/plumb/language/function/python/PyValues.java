@@ -88,21 +88,20 @@ public final class PyValues {
   private static Value.Entries entries(Map<?, ?> map, Place place, Function<Object, Value> part) {
     Map<String, Value> entries = new LinkedHashMap<>();
     Map<String, Place> places = new LinkedHashMap<>();
-    map.forEach(
-        (key, item) -> {
-          String name = key instanceof Boolean ? key.toString() : Py.str(key);
-          if (item != Py.OMIT) {
-            entries.put(name, part.apply(item));
-          }
-          if (PyNumbers.isNumber(key)) {
-            MappingKeyType.of(toValue(key)).put(places, name, place);
-          } else if (name.indexOf('{') >= 0
-              && key instanceof String
-              && part.apply(key) instanceof Value.Text written
-              && written.template()) {
-            MappingKeyType.putTemplate(places, name, written.place());
-          }
-        });
+    map.forEach((key, item) -> {
+      String name = key instanceof Boolean ? key.toString() : Py.str(key);
+      if (item != Py.OMIT) {
+        entries.put(name, part.apply(item));
+      }
+      if (PyNumbers.isNumber(key)) {
+        MappingKeyType.of(toValue(key)).put(places, name, place);
+      } else if (name.indexOf('{') >= 0
+          && key instanceof String
+          && part.apply(key) instanceof Value.Text written
+          && written.template()) {
+        MappingKeyType.putTemplate(places, name, written.place());
+      }
+    });
     return new Value.Entries(entries, places, false, place);
   }
 

@@ -70,12 +70,11 @@ public final class Signatures {
       return bound.named().entrySet().stream()
           .filter(entry -> entry.getKey().equals(declared.parameters().getFirst()))
           .findFirst()
-          .map(
-              first ->
-                  value -> {
-                    first.setValue(value);
-                    return body.apply(declared.name(), bound);
-                  });
+          .map(first ->
+              value -> {
+                first.setValue(value);
+                return body.apply(declared.name(), bound);
+              });
     } catch (PyError _) {
       return Optional.empty();
     }

@@ -280,9 +280,8 @@ public final class StringMethods {
   private static Map<Object, Object> translation(CallArgs args) {
     Map<Object, Object> table = Py.dict();
     if (args.get("from") instanceof Map<?, ?> given) {
-      given.forEach(
-          (from, to) ->
-              table.put(from instanceof String c ? (Object) (long) c.codePointAt(0) : from, to));
+      given.forEach((from, to) ->
+          table.put(from instanceof String c ? (Object) (long) c.codePointAt(0) : from, to));
       return table;
     }
     int[] from = args.string("from").codePoints().toArray();

@@ -28,17 +28,16 @@ public final class TimeFormat {
   private static String expanded(String pattern) {
     return DIRECTIVE
         .matcher(pattern)
-        .replaceAll(
-            found ->
-                switch (found.group(2)) {
-                  case "F" -> "%Y-%m-%d";
-                  case "T", "X" -> "%H:%M:%S";
-                  case "R" -> "%H:%M";
-                  case "r" -> "%I:%M:%S %p";
-                  case "D", "x" -> "%m/%d/%y";
-                  case "c" -> "%a %b %e %H:%M:%S %Y";
-                  default -> "$0";
-                });
+        .replaceAll(found ->
+            switch (found.group(2)) {
+              case "F" -> "%Y-%m-%d";
+              case "T", "X" -> "%H:%M:%S";
+              case "R" -> "%H:%M";
+              case "r" -> "%I:%M:%S %p";
+              case "D", "x" -> "%m/%d/%y";
+              case "c" -> "%a %b %e %H:%M:%S %Y";
+              default -> "$0";
+            });
   }
 
   /**
@@ -47,18 +46,17 @@ public final class TimeFormat {
   public static String format(String pattern, ZonedDateTime time, boolean zoned) {
     return DIRECTIVE
         .matcher(expanded(pattern))
-        .replaceAll(
-            found -> {
-              String text = field(found.group(2), time, zoned).orElse(found.group());
-              return Matcher.quoteReplacement(
-                  switch (found.group(1)) {
-                    case "-" -> text.replaceFirst("^[0 ]+(?=\\d)", "");
-                    case "_" -> text.replaceAll("\\G0(?=\\d)", " ");
-                    case "0" -> text.replace(' ', '0');
-                    case "^" -> text.toUpperCase(Locale.ROOT);
-                    default -> text;
-                  });
-            });
+        .replaceAll(found -> {
+          String text = field(found.group(2), time, zoned).orElse(found.group());
+          return Matcher.quoteReplacement(
+              switch (found.group(1)) {
+                case "-" -> text.replaceFirst("^[0 ]+(?=\\d)", "");
+                case "_" -> text.replaceAll("\\G0(?=\\d)", " ");
+                case "0" -> text.replace(' ', '0');
+                case "^" -> text.toUpperCase(Locale.ROOT);
+                default -> text;
+              });
+        });
   }
 
   /** Returns the first directive that {@link #format} would print as it is. */

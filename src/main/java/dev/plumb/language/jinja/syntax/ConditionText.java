@@ -20,12 +20,11 @@ public final class ConditionText {
   public static String withoutDelimiters(String condition) {
     return TEXT_OR_INTERPOLATION
         .matcher(condition.strip())
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group().startsWith("{{")
-                        ? "(" + found.group().substring(2, found.group().length() - 2) + ")"
-                        : concatenated(found.group())));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group().startsWith("{{")
+                    ? "(" + found.group().substring(2, found.group().length() - 2) + ")"
+                    : concatenated(found.group())));
   }
 
   private static String concatenated(String text) {
@@ -35,10 +34,8 @@ public final class ConditionText {
     String quote = text.substring(0, 1);
     String parts =
         EACH.matcher(text)
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        quote + " ~ (" + found.group(1).strip() + ") ~ " + quote));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(quote + " ~ (" + found.group(1).strip() + ") ~ " + quote));
     // The first text is necessary: it makes a text of what follows.
     String empty = " ~ " + quote + quote;
     return "("

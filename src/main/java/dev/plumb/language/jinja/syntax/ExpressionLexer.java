@@ -98,28 +98,27 @@ final class ExpressionLexer {
   static String unescape(String text) {
     return ESCAPE
         .matcher(text)
-        .replaceAll(
-            match -> {
-              String code = match.group(1);
-              return Matcher.quoteReplacement(
-                  switch (code.charAt(0)) {
-                    case 'n' -> "\n";
-                    case 't' -> "\t";
-                    case 'r' -> "\r";
-                    case 'a' -> "\u0007";
-                    case 'b' -> "\b";
-                    case 'f' -> "\f";
-                    case 'v' -> "\u000B";
-                    case '0', '1', '2', '3', '4', '5', '6', '7' ->
-                        Character.toString(Integer.parseInt(code, 8));
-                    case '\n' -> "";
-                    case '\\', '\'', '"' -> code;
-                    case 'x', 'u', 'U' ->
-                        code.length() > 1
-                            ? Character.toString(Integer.parseInt(code.substring(1), 16))
-                            : match.group();
-                    default -> match.group();
-                  });
-            });
+        .replaceAll(match -> {
+          String code = match.group(1);
+          return Matcher.quoteReplacement(
+              switch (code.charAt(0)) {
+                case 'n' -> "\n";
+                case 't' -> "\t";
+                case 'r' -> "\r";
+                case 'a' -> "\u0007";
+                case 'b' -> "\b";
+                case 'f' -> "\f";
+                case 'v' -> "\u000B";
+                case '0', '1', '2', '3', '4', '5', '6', '7' ->
+                    Character.toString(Integer.parseInt(code, 8));
+                case '\n' -> "";
+                case '\\', '\'', '"' -> code;
+                case 'x', 'u', 'U' ->
+                    code.length() > 1
+                        ? Character.toString(Integer.parseInt(code.substring(1), 16))
+                        : match.group();
+                default -> match.group();
+              });
+        });
   }
 }

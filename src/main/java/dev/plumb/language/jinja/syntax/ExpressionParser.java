@@ -151,17 +151,16 @@ public final class ExpressionParser {
 
   /** Reads the left side of an assignment. */
   Expr target() {
-    return tupleOf(
-        () -> {
-          int first = at;
-          if (accept("(")) {
-            Expr inner = target();
-            expect(")");
-            return inner;
-          }
-          Expr name = new Expr.Name(name());
-          return from(first, accept(".") ? new Expr.Attribute(name, name()) : name);
-        });
+    return tupleOf(() -> {
+      int first = at;
+      if (accept("(")) {
+        Expr inner = target();
+        expect(")");
+        return inner;
+      }
+      Expr name = new Expr.Name(name());
+      return from(first, accept(".") ? new Expr.Attribute(name, name()) : name);
+    });
   }
 
   private Expr tupleOf(Supplier<Expr> item) {

@@ -188,11 +188,10 @@ public final class TemplateLexer {
   private Optional<Matcher> line(String kind, String before, String after) {
     return options
         .linePrefix(kind)
-        .map(
-            prefix ->
-                Pattern.compile(before + Pattern.quote(prefix) + "(.*)" + after)
-                    .matcher(template)
-                    .useTransparentBounds(true));
+        .map(prefix ->
+            Pattern.compile(before + Pattern.quote(prefix) + "(.*)" + after)
+                .matcher(template)
+                .useTransparentBounds(true));
   }
 
   private boolean readLine(Optional<Matcher> line, Kind kind, int open) {

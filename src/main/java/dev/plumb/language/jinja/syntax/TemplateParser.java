@@ -109,12 +109,11 @@ public final class TemplateParser {
     List<Statement> body = new ArrayList<>();
     Tag end =
         read(body)
-            .orElseThrow(
-                () ->
-                    new JinjaSyntaxException(
-                        "\"%s\" is never closed: \"%s\" is missing."
-                            .formatted(open.word(), ends[ends.length - 1]),
-                        open.start()));
+            .orElseThrow(() ->
+                new JinjaSyntaxException(
+                    "\"%s\" is never closed: \"%s\" is missing."
+                        .formatted(open.word(), ends[ends.length - 1]),
+                    open.start()));
     if (!List.of(ends).contains(end.word())) {
       throw unexpected(end);
     }
@@ -237,12 +236,11 @@ public final class TemplateParser {
   private Statement.Macro macro(String name, Map<String, Optional<Expr>> parameters, Tag tag) {
     List<Statement> body = body(tag);
     List<String> used = new ArrayList<>();
-    spans.forEach(
-        (expression, span) -> {
-          if (expression instanceof Expr.Name(String read) && span.start() > tag.start()) {
-            used.add(read);
-          }
-        });
+    spans.forEach((expression, span) -> {
+      if (expression instanceof Expr.Name(String read) && span.start() > tag.start()) {
+        used.add(read);
+      }
+    });
     return new Statement.Macro(name, parameters, body, used);
   }
 

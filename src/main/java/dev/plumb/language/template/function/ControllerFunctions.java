@@ -25,11 +25,10 @@ public final class ControllerFunctions {
                       .map(Value::text)
                       .<Value>map(text -> text)
                       .or(() -> args.stream().skip(1).findFirst())
-                      .orElseThrow(
-                          () ->
-                              new IllegalArgumentException(
-                                  "The environment variable \"%s\" is not set. Set it, or give a default:\n    env('%s', '')"
-                                      .formatted(args.get(0), args.get(0))))),
+                      .orElseThrow(() ->
+                          new IllegalArgumentException(
+                              "The environment variable \"%s\" is not set. Set it, or give a default:\n    env('%s', '')"
+                                  .formatted(args.get(0), args.get(0))))),
           new ExpressionFunction(
               "file(path, [default])",
               "Returns the text of a file on the control machine without trailing whitespace."
@@ -82,14 +81,13 @@ public final class ControllerFunctions {
               (args, caller) ->
                   Value.texts(
                       texts(args.getFirst())
-                          .flatMap(
-                              pattern ->
-                                  caller
-                                      .controller()
-                                      .matching(
-                                          PathFunctions.expandUser(pattern, caller),
-                                          caller.folders("files"))
-                                      .stream())
+                          .flatMap(pattern ->
+                              caller
+                                  .controller()
+                                  .matching(
+                                      PathFunctions.expandUser(pattern, caller),
+                                      caller.folders("files"))
+                                  .stream())
                           .toList())),
           new ExpressionFunction(
               "realpath(path)",

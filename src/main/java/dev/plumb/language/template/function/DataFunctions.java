@@ -54,13 +54,12 @@ public final class DataFunctions {
               (args, _) ->
                   Value.list(
                       Arguments.mapping(args.get(0)).entrySet().stream()
-                          .map(
-                              e -> {
-                                Map<String, Value> item = new LinkedHashMap<>();
-                                item.put(Arguments.text(args, 1, "key"), Value.text(e.getKey()));
-                                item.put(Arguments.text(args, 2, "value"), e.getValue());
-                                return Value.map(item);
-                              })
+                          .map(e -> {
+                            Map<String, Value> item = new LinkedHashMap<>();
+                            item.put(Arguments.text(args, 1, "key"), Value.text(e.getKey()));
+                            item.put(Arguments.text(args, 2, "value"), e.getValue());
+                            return Value.map(item);
+                          })
                           .toList())),
           new ExpressionFunction(
               "items2dict(list, key_name = 'key', value_name = 'value')",
@@ -128,18 +127,17 @@ public final class DataFunctions {
   }
 
   private static void putAll(Map<String, Value> all, Map<String, Value> more, boolean recursive) {
-    more.forEach(
-        (key, value) -> {
-          if (recursive
-              && value instanceof Value.Entries inner
-              && all.get(key) instanceof Value.Entries before) {
-            Map<String, Value> merged = new LinkedHashMap<>(before.map());
-            putAll(merged, inner.map(), true);
-            all.put(key, Value.map(merged));
-          } else {
-            all.put(key, value);
-          }
-        });
+    more.forEach((key, value) -> {
+      if (recursive
+          && value instanceof Value.Entries inner
+          && all.get(key) instanceof Value.Entries before) {
+        Map<String, Value> merged = new LinkedHashMap<>(before.map());
+        putAll(merged, inner.map(), true);
+        all.put(key, Value.map(merged));
+      } else {
+        all.put(key, value);
+      }
+    });
   }
 
   private static Value fromItems(List<Value> args) {

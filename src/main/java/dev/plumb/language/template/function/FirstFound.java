@@ -53,10 +53,9 @@ final class FirstFound {
 
   private static Stream<String> texts(Optional<Value> value) {
     return value.stream()
-        .flatMap(
-            given ->
-                given instanceof Value.Items items
-                    ? items.list().stream().map(Value::toString)
-                    : Stream.of(given.toString().split("[,;]")));
+        .flatMap(given ->
+            given instanceof Value.Items items
+                ? items.list().stream().map(Value::toString)
+                : Stream.of(given.toString().split("[,;]")));
   }
 }

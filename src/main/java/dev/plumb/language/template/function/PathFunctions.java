@@ -49,12 +49,10 @@ public final class PathFunctions {
                 return args.size() < 2
                     ? Value.map(parts)
                     : Optional.ofNullable(parts.get(args.get(1).toString()))
-                        .orElseThrow(
-                            () ->
-                                new IllegalArgumentException(
-                                    "The part must be one of %s, but was \"%s\"."
-                                        .formatted(
-                                            String.join(", ", parts.keySet()), args.get(1))));
+                        .orElseThrow(() ->
+                            new IllegalArgumentException(
+                                "The part must be one of %s, but was \"%s\"."
+                                    .formatted(String.join(", ", parts.keySet()), args.get(1))));
               }));
 
   private PathFunctions() {}

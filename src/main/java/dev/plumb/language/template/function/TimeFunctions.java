@@ -28,13 +28,12 @@ public final class TimeFunctions {
                           .formatted(args.getFirst()));
                 }
                 TimeFormat.unknownDirective(args.getFirst().toString())
-                    .ifPresent(
-                        unknown -> {
-                          throw new IllegalArgumentException(
-                              "The format has the unknown directive "
-                                  + unknown
-                                  + ". For a percent sign, write %%.");
-                        });
+                    .ifPresent(unknown -> {
+                      throw new IllegalArgumentException(
+                          "The format has the unknown directive "
+                              + unknown
+                              + ". For a percent sign, write %%.");
+                    });
                 return caller.filter(
                     "strftime",
                     args.getFirst().toString(),
@@ -48,11 +47,10 @@ public final class TimeFunctions {
               "1699920000",
               (args, _) -> {
                 PyDateTime read =
-                    FunctionLibrary.guarded(
-                        () ->
-                            TimeFormat.parse(
-                                args.getFirst().toString(),
-                                Arguments.text(args, 1, "%Y-%m-%d %H:%M:%S")));
+                    FunctionLibrary.guarded(() ->
+                        TimeFormat.parse(
+                            args.getFirst().toString(),
+                            Arguments.text(args, 1, "%Y-%m-%d %H:%M:%S")));
                 return Value.number(
                     read.local().toEpochSecond(read.offset().orElse(ZoneOffset.UTC)));
               }));

@@ -64,14 +64,13 @@ final class ArgumentSpecs {
     return RoleReader.file(meta, "argument_specs")
         .or(() -> RoleReader.file(meta, "main"))
         .flatMap(file -> options(file, entry, asked))
-        .map(
-            options ->
-                task(
-                    options,
-                    Optional.of(role.name()),
-                    context,
-                    asked,
-                    around.inRole(role, role.folder())))
+        .map(options ->
+            task(
+                options,
+                Optional.of(role.name()),
+                context,
+                asked,
+                around.inRole(role, role.folder())))
         .orElse(List.of());
   }
 

@@ -57,14 +57,13 @@ final class CommandLineOptions {
     List<String> options = new ArrayList<>();
     String rest =
         WORD.matcher(line.text())
-            .replaceAll(
-                word -> {
-                  if (!OPTION.matcher(word.group(1)).matches()) {
-                    return "$0";
-                  }
-                  options.add(word.group(1));
-                  return "";
-                });
+            .replaceAll(word -> {
+              if (!OPTION.matcher(word.group(1)).matches()) {
+                return "$0";
+              }
+              options.add(word.group(1));
+              return "";
+            });
     if (options.isEmpty()) {
       return line;
     }

@@ -168,20 +168,19 @@ final class Fields {
   Optional<Boolean> flag(String key) {
     return value(key)
         .flatMap(value -> literal(key, value))
-        .flatMap(
-            value ->
-                switch (value.toString().toLowerCase(Locale.ROOT)) {
-                  case "true", "yes" -> Optional.of(true);
-                  case "false", "no" -> Optional.of(false);
-                  default -> {
-                    String word = value.toString().toLowerCase(Locale.ROOT);
-                    if (isAnsible() && word.matches("on|off|[ynft01]")) {
-                      yield Optional.of(word.matches("on|[yt1]"));
-                    }
-                    reportWrongType(key, "true or false", value);
-                    yield Optional.empty();
-                  }
-                });
+        .flatMap(value ->
+            switch (value.toString().toLowerCase(Locale.ROOT)) {
+              case "true", "yes" -> Optional.of(true);
+              case "false", "no" -> Optional.of(false);
+              default -> {
+                String word = value.toString().toLowerCase(Locale.ROOT);
+                if (isAnsible() && word.matches("on|off|[ynft01]")) {
+                  yield Optional.of(word.matches("on|[yt1]"));
+                }
+                reportWrongType(key, "true or false", value);
+                yield Optional.empty();
+              }
+            });
   }
 
   /** Returns an enum constant by its lower-case name. */
@@ -217,9 +216,8 @@ final class Fields {
   /** Returns a text or a list of texts. */
   List<Value> texts(String key) {
     return asList(key).stream()
-        .filter(
-            value ->
-                value.isScalar() || reportWrongType(key, "a string or a list of strings", value))
+        .filter(value ->
+            value.isScalar() || reportWrongType(key, "a string or a list of strings", value))
         .toList();
   }
 
@@ -249,13 +247,12 @@ final class Fields {
   /** True, false or an expression. */
   Optional<Value> expression(String key) {
     return value(key)
-        .filter(
-            value ->
-                switch (value) {
-                  case Value.Text _, Value.Bool _ -> true;
-                  case Value.Num _ when isAnsible() -> true;
-                  default -> reportWrongType(key, "true, false or an expression", value);
-                });
+        .filter(value ->
+            switch (value) {
+              case Value.Text _, Value.Bool _ -> true;
+              case Value.Num _ when isAnsible() -> true;
+              default -> reportWrongType(key, "true, false or an expression", value);
+            });
   }
 
   /** Returns the list, or a single value as a list; empty when absent. */
@@ -322,18 +319,16 @@ final class Fields {
   /** Returns a number or a template that yields one. */
   Value number(String key, long otherwise) {
     return value(key)
-        .filter(
-            value ->
-                switch (value) {
-                  case Value.Num _ -> true;
-                  case Value.Text text when text.template() || isWhole(text.text()) -> true;
-                  default -> reportWrongType(key, "a number", value);
-                })
-        .map(
-            value ->
-                value instanceof Value.Text text && !text.template()
-                    ? new Value.Num(Long.valueOf(text.text().strip()), text.place())
-                    : value)
+        .filter(value ->
+            switch (value) {
+              case Value.Num _ -> true;
+              case Value.Text text when text.template() || isWhole(text.text()) -> true;
+              default -> reportWrongType(key, "a number", value);
+            })
+        .map(value ->
+            value instanceof Value.Text text && !text.template()
+                ? new Value.Num(Long.valueOf(text.text().strip()), text.place())
+                : value)
         .orElse(Value.number(otherwise));
   }
 

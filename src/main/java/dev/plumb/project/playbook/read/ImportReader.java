@@ -128,12 +128,11 @@ final class ImportReader {
     Supplier<LoadContext> contexts = loading.later();
     Path folder = playbookFolder;
     LoadContext.Tried<List<Task>> read =
-        loading.attempt(
-            () ->
-                loading.including(
-                    around,
-                    () -> readNow(kind, entries, key, around, handlers),
-                    () -> TaskListReader.readAlone(entries, around, contexts.get(), folder)));
+        loading.attempt(() ->
+            loading.including(
+                around,
+                () -> readNow(kind, entries, key, around, handlers),
+                () -> TaskListReader.readAlone(entries, around, contexts.get(), folder)));
     if (!read.errors().isEmpty() && !AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(fields.language())) {
       loading.problems().addAll(read.errors());
       return read.result();
@@ -335,21 +334,17 @@ final class ImportReader {
     return kind == DeferredInclude.Kind.ROLE
         && around.role().isPresent()
         && loading
-            .attempt(
-                () ->
-                    new IncludeArgs(kind, loading.fields(entries, ""), key)
-                        .read(loading)
-                        .flatMap(
-                            what ->
-                                lists
-                                    .roles()
-                                    .finder()
-                                    .find(requireArg(what, "name"), around, entries.place())
-                                    .flatMap(
-                                        role ->
-                                            RoleReader.file(
-                                                role.resolve("tasks"),
-                                                RoleEntryPoints.of(what).tasks()))))
+            .attempt(() ->
+                new IncludeArgs(kind, loading.fields(entries, ""), key)
+                    .read(loading)
+                    .flatMap(what ->
+                        lists
+                            .roles()
+                            .finder()
+                            .find(requireArg(what, "name"), around, entries.place())
+                            .flatMap(role ->
+                                RoleReader.file(
+                                    role.resolve("tasks"), RoleEntryPoints.of(what).tasks()))))
             .result()
             .filter(file -> !loading.canOpen(file))
             .isPresent();
@@ -386,14 +381,13 @@ final class ImportReader {
       // Only the loop items are unknown: errors in the file can be reported now.
       List<Diagnostic> errors =
           loading.attempt(() -> readEarly(include, kind, entries, key)).errors();
-      errors.forEach(
-          error ->
-              loading
-                  .problems()
-                  .add(
-                      AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(fields.language())
-                          ? error.asWarning()
-                          : error));
+      errors.forEach(error ->
+          loading
+              .problems()
+              .add(
+                  AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(fields.language())
+                      ? error.asWarning()
+                      : error));
     }
     return tasks
         .read(entries, around)
@@ -423,13 +417,12 @@ final class ImportReader {
         () ->
             loading
                 .file(file, asked)
-                .map(
-                    list ->
-                        lists.read(
-                            list,
-                            file.toString(),
-                            inner.inFolder(SearchPath.parentFolder(file)),
-                            handlers))
+                .map(list ->
+                    lists.read(
+                        list,
+                        file.toString(),
+                        inner.inFolder(SearchPath.parentFolder(file)),
+                        handlers))
                 .orElse(List.of()));
   }
 

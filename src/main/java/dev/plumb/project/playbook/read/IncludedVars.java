@@ -71,12 +71,11 @@ record IncludedVars(LoadContext loading, TaskReader tasks, Map<String, String> a
 
   private static Value.Entries merging(Value.Entries found) {
     Map<String, Value> all = new LinkedHashMap<>(found.map());
-    all.replaceAll(
-        (name, value) ->
-            value instanceof Value.Entries
-                ? new Value.Text(
-                    "${combine(%s!{}, %s.%s, true)}".formatted(name, NEW, name), true, Place.NONE)
-                : value);
+    all.replaceAll((name, value) ->
+        value instanceof Value.Entries
+            ? new Value.Text(
+                "${combine(%s!{}, %s.%s, true)}".formatted(name, NEW, name), true, Place.NONE)
+            : value);
     return Value.map(all);
   }
 }

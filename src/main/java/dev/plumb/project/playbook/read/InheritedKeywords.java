@@ -108,10 +108,8 @@ record InheritedKeywords(
 
   private Value.Entries mergedConnection(Fields inner) {
     Map<String, Value> own = new LinkedHashMap<>(connection(inner).map());
-    own.replaceAll(
-        (name, value) ->
-            OmittedKeyword.orElse(Optional.of(value), inherited.connection().get(name))
-                .orElseThrow());
+    own.replaceAll((name, value) ->
+        OmittedKeyword.orElse(Optional.of(value), inherited.connection().get(name)).orElseThrow());
     return inherited.connection().overriddenBy(Value.map(own));
   }
 

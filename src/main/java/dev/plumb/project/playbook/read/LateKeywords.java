@@ -80,10 +80,9 @@ final class LateKeywords implements Include {
             templates.getFirst().place()));
     return new TaskReader(loading)
         .read(new Value.Entries(keys, entry.keyPlaces(), false, entry.place()), around)
-        .map(
-            task ->
-                task.selectedAlways()
-                    .withInclude(new LateKeywords(loading.later(), playbookFolder, entry, around)));
+        .map(task ->
+            task.selectedAlways()
+                .withInclude(new LateKeywords(loading.later(), playbookFolder, entry, around)));
   }
 
   /** A module that is no string matters only if the entry runs. */

@@ -87,20 +87,19 @@ final class LoopedBlock implements Include {
     Pattern use = Pattern.compile("(?<![\\w.])" + Pattern.quote(item) + "\\b");
     block
         .map()
-        .forEach(
-            (key, value) -> {
-              if (!PlaybookKeywords.BLOCK_PARTS.contains(key)
-                  && !Set.of("name", "vars", "tags").contains(key)
-                  && use.matcher(value.toString()).find()) {
-                loading
-                    .problems()
-                    .addError(
-                        "Loop variable hidden",
-                        block.keyPlace(key),
-                        "A task of this block has a loop too, so \"%s\" would have that task's \"%s\". Give the block's item another name:\n    loop_control: {loop_var: outer_item}"
-                            .formatted(key, item));
-              }
-            });
+        .forEach((key, value) -> {
+          if (!PlaybookKeywords.BLOCK_PARTS.contains(key)
+              && !Set.of("name", "vars", "tags").contains(key)
+              && use.matcher(value.toString()).find()) {
+            loading
+                .problems()
+                .addError(
+                    "Loop variable hidden",
+                    block.keyPlace(key),
+                    "A task of this block has a loop too, so \"%s\" would have that task's \"%s\". Give the block's item another name:\n    loop_control: {loop_var: outer_item}"
+                        .formatted(key, item));
+          }
+        });
   }
 
   @Override

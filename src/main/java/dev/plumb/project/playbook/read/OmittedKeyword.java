@@ -45,19 +45,17 @@ final class OmittedKeyword {
     String template =
         interpolation(language)
             .matcher(text.text())
-            .replaceAll(
-                part ->
-                    Matcher.quoteReplacement(
-                        replacedIn(part.group(), expression(otherwise, language))));
+            .replaceAll(part ->
+                Matcher.quoteReplacement(
+                    replacedIn(part.group(), expression(otherwise, language))));
     return new Value.Text(template, true, text.place());
   }
 
   private static String replacedIn(String expression, String otherwise) {
     return STRING_OR_OMIT
         .matcher(expression)
-        .replaceAll(
-            word ->
-                Matcher.quoteReplacement(word.group().equals("omit") ? otherwise : word.group()));
+        .replaceAll(word ->
+            Matcher.quoteReplacement(word.group().equals("omit") ? otherwise : word.group()));
   }
 
   private static Pattern interpolation(Language language) {

@@ -111,34 +111,33 @@ final class PlayReader {
     }
     Rollout rollout = rollout(fields);
     Optional<Value> name = fields.text("name");
-    return hosts.map(
-        pattern ->
-            new Play(
-                name.orElse(pattern).toString(),
-                entries.place(),
-                pattern,
-                vars,
-                prompts,
-                gatherFacts && !hasSubset(fields),
-                inner.inherited().become(),
-                rollout,
-                around
-                    .inherited()
-                    .connection()
-                    .overriddenBy(connection(fields))
-                    .overriddenBy(lists.roles().shared().all().defaults()),
-                lists.roles().shared().all().vars(),
-                tasks,
-                allHandlers.all(),
-                states.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                        new PlayVariables(
-                            vars,
-                            new EarlyRead<>(
-                                states,
-                                new VarsFiles(loading.later(), file, entries, around, late.size())
-                                    ::read)))));
+    return hosts.map(pattern ->
+        new Play(
+            name.orElse(pattern).toString(),
+            entries.place(),
+            pattern,
+            vars,
+            prompts,
+            gatherFacts && !hasSubset(fields),
+            inner.inherited().become(),
+            rollout,
+            around
+                .inherited()
+                .connection()
+                .overriddenBy(connection(fields))
+                .overriddenBy(lists.roles().shared().all().defaults()),
+            lists.roles().shared().all().vars(),
+            tasks,
+            allHandlers.all(),
+            states.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                    new PlayVariables(
+                        vars,
+                        new EarlyRead<>(
+                            states,
+                            new VarsFiles(loading.later(), file, entries, around, late.size())
+                                ::read)))));
   }
 
   /**
@@ -250,16 +249,13 @@ final class PlayReader {
             .value("strategy")
             .filter(_ -> fields.isAnsible())
             .map(Value::toString)
-            .filter(
-                name ->
-                    name.matches(
-                        "(ansible\\.builtin\\.|(.*\\.)?mitogen_)(linear|free|host_pinned)|debug"));
+            .filter(name ->
+                name.matches(
+                    "(ansible\\.builtin\\.|(.*\\.)?mitogen_)(linear|free|host_pinned)|debug"));
     return plugin
         .map(name -> !name.matches(".*linear|debug"))
-        .orElseGet(
-            () ->
-                fields.oneOf("strategy", Strategy.class).orElse(Strategy.LINEAR)
-                    != Strategy.LINEAR);
+        .orElseGet(() ->
+            fields.oneOf("strategy", Strategy.class).orElse(Strategy.LINEAR) != Strategy.LINEAR);
   }
 
   private enum Strategy {
@@ -276,11 +272,10 @@ final class PlayReader {
           fields.has("hosts") ? fields.keyPlace("hosts") : fields.entries().place(),
           "A play requires \"hosts\". For example:\n    hosts: all");
     }
-    return hosts.filter(
-        value ->
-            value instanceof Value.Items items
-                ? items.list().stream().allMatch(item -> isPattern(fields, item))
-                : isPattern(fields, value));
+    return hosts.filter(value ->
+        value instanceof Value.Items items
+            ? items.list().stream().allMatch(item -> isPattern(fields, item))
+            : isPattern(fields, value));
   }
 
   private static boolean isPattern(Fields fields, Value value) {
@@ -406,17 +401,16 @@ final class PlayReader {
       }
       fields
           .variable("name")
-          .ifPresent(
-              name ->
-                  prompts.add(
-                      new Prompt(
-                          name,
-                          fields.name("prompt").orElse(name),
-                          fields.name("default"),
-                          fields.flag("private").orElse(true),
-                          fields.flag("confirm").orElse(false),
-                          stronger.get(name).isPresent(),
-                          entries.place())));
+          .ifPresent(name ->
+              prompts.add(
+                  new Prompt(
+                      name,
+                      fields.name("prompt").orElse(name),
+                      fields.name("default"),
+                      fields.flag("private").orElse(true),
+                      fields.flag("confirm").orElse(false),
+                      stronger.get(name).isPresent(),
+                      entries.place())));
     }
     return prompts;
   }

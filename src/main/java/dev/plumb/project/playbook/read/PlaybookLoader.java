@@ -249,10 +249,9 @@ public final class PlaybookLoader {
     return layout
         .collection(parts[0] + "." + parts[1])
         .map(folder -> folder.resolve("playbooks"))
-        .flatMap(
-            folder ->
-                RoleReader.file(folder, parts[2])
-                    .or(() -> RoleReader.file(folder, parts[2].replaceAll("\\.(?!ya?ml$)", "/"))));
+        .flatMap(folder ->
+            RoleReader.file(folder, parts[2])
+                .or(() -> RoleReader.file(folder, parts[2].replaceAll("\\.(?!ya?ml$)", "/"))));
   }
 
   /** Returns the name of a module without the prefix of a collection that playbooks may use. */

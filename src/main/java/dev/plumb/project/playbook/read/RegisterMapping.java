@@ -32,12 +32,10 @@ final class RegisterMapping {
       mapping.map().forEach((name, expression) -> add(task, name, expression, expressions));
     } else if (usesCurrent(task)) {
       task.variable(REGISTER)
-          .ifPresent(
-              name ->
-                  expressions.put(
-                      name,
-                      new Value.Text(
-                          "_task.polymorphic_result", false, given.orElseThrow().place())));
+          .ifPresent(name ->
+              expressions.put(
+                  name,
+                  new Value.Text("_task.polymorphic_result", false, given.orElseThrow().place())));
     } else {
       return Optional.empty();
     }

@@ -182,9 +182,8 @@ final class RoleReader {
     }
     // The defaults of the roles around it override those of its dependencies.
     Map<String, Value> defaults = new LinkedHashMap<>(dependencies.defaults().map());
-    defaults.replaceAll(
-        (name, value) ->
-            role.parent().flatMap(outer -> outer.find(Role::defaults, name)).orElse(value));
+    defaults.replaceAll((name, value) ->
+        role.parent().flatMap(outer -> outer.find(Role::defaults, name)).orElse(value));
     return new Role(
         role.name(),
         role.folder(),
@@ -235,19 +234,18 @@ final class RoleReader {
         () ->
             loading
                 .file(main.get(), asked)
-                .map(
-                    list ->
-                        lists.read(
-                            list,
-                            main.get().toString(),
-                            around.inRole(
-                                role,
-                                String.valueOf(
-                                    AnsibleRule.IMPORTS_BESIDE_ENTRY_FILE.appliesTo(
-                                            list.place().language())
-                                        ? main.get().getParent()
-                                        : folder)),
-                            handlers))
+                .map(list ->
+                    lists.read(
+                        list,
+                        main.get().toString(),
+                        around.inRole(
+                            role,
+                            String.valueOf(
+                                AnsibleRule.IMPORTS_BESIDE_ENTRY_FILE.appliesTo(
+                                        list.place().language())
+                                    ? main.get().getParent()
+                                    : folder)),
+                        handlers))
                 .orElse(List.of()));
   }
 
@@ -353,15 +351,9 @@ final class RoleReader {
               entries.place(),
               "An entry of \"" + list + "\" requires a role name. For example:\n    - role: etcd");
         }
-        return name.map(
-                n ->
-                    readUnlessUsed(
-                        n,
-                        variables,
-                        entries,
-                        entries.get(key).orElseThrow().place(),
-                        own,
-                        handlers))
+        return name.map(n ->
+                readUnlessUsed(
+                    n, variables, entries, entries.get(key).orElseThrow().place(), own, handlers))
             .orElse(List.of());
       }
       default -> {

@@ -78,11 +78,10 @@ final class TaskReader {
     }
     return read.result()
         .map(task -> task.withDefects(read.errors()))
-        .map(
-            task ->
-                loading.layout().requiresHandlers()
-                    ? task
-                    : task.with(TaskFlag.IGNORES_UNKNOWN_HANDLERS));
+        .map(task ->
+            loading.layout().requiresHandlers()
+                ? task
+                : task.with(TaskFlag.IGNORES_UNKNOWN_HANDLERS));
   }
 
   /** In Ansible content, a topic is no template, and can be prefixed with the handler's role. */
@@ -92,10 +91,9 @@ final class TaskReader {
     }
     return fields.texts("listen").stream()
         .map(Value::toString)
-        .flatMap(
-            topic ->
-                Stream.concat(
-                    Stream.of(topic), own.role().stream().flatMap(role -> role.qualify(topic))))
+        .flatMap(topic ->
+            Stream.concat(
+                Stream.of(topic), own.role().stream().flatMap(role -> role.qualify(topic))))
         .toList();
   }
 
@@ -124,40 +122,39 @@ final class TaskReader {
     Optional<Retry> retry = retry(fields);
     List<String> listen = topics(fields, own);
     Set<TaskFlag> async = asyncFlags(fields);
-    return moduleKey.map(
-        key -> {
-          String module = module(key, own, fields).or(() -> namesake(key, own, fields)).orElse(key);
-          Value args = VariablePairs.read(module, args(written, key, own), loading);
-          Set<ModuleTrait> traits = loading.modules().traits(module, args);
-          if (traits.contains(ModuleTrait.CONTROLS_PLAY)) {
-            requireRoleToEnd(args, fields, own);
-          }
-          Task task =
-              new Task(
-                  name.orElse(Value.text(shortName(key))),
-                  module,
-                  args,
-                  traits,
-                  async,
-                  own.location(entries.place(), fields.keyPlace(key)),
-                  own.inherited(),
-                  loop,
-                  register,
-                  projections,
-                  changedWhen,
-                  failedWhen,
-                  retry,
-                  listen,
-                  declaredReadOnly,
-                  Optional.empty());
-          if (AnsibleRule.CHANGE_UPDATES_FACTS.appliesTo(task.language())
-              && ChangesFacts.isTrueOf(module, loading.modules())) {
-            task = task.with(TaskFlag.CHANGES_FACTS);
-          }
-          return MayEndPlay.isTrueOf(module, args, loading.modules())
-              ? task.with(TaskFlag.MAY_END_PLAY)
-              : task;
-        });
+    return moduleKey.map(key -> {
+      String module = module(key, own, fields).or(() -> namesake(key, own, fields)).orElse(key);
+      Value args = VariablePairs.read(module, args(written, key, own), loading);
+      Set<ModuleTrait> traits = loading.modules().traits(module, args);
+      if (traits.contains(ModuleTrait.CONTROLS_PLAY)) {
+        requireRoleToEnd(args, fields, own);
+      }
+      Task task =
+          new Task(
+              name.orElse(Value.text(shortName(key))),
+              module,
+              args,
+              traits,
+              async,
+              own.location(entries.place(), fields.keyPlace(key)),
+              own.inherited(),
+              loop,
+              register,
+              projections,
+              changedWhen,
+              failedWhen,
+              retry,
+              listen,
+              declaredReadOnly,
+              Optional.empty());
+      if (AnsibleRule.CHANGE_UPDATES_FACTS.appliesTo(task.language())
+          && ChangesFacts.isTrueOf(module, loading.modules())) {
+        task = task.with(TaskFlag.CHANGES_FACTS);
+      }
+      return MayEndPlay.isTrueOf(module, args, loading.modules())
+          ? task.with(TaskFlag.MAY_END_PLAY)
+          : task;
+    });
   }
 
   private static void requireRoleToEnd(Value args, Fields fields, InheritedKeywords around) {
@@ -401,12 +398,11 @@ final class TaskReader {
         ? Optional.empty()
         : Stream.concat(
                 all.map().keySet().stream()
-                    .filter(
-                        name ->
-                            name.startsWith("group/")
-                                && loading
-                                    .layout()
-                                    .isInActionGroup(module, name.substring("group/".length()))),
+                    .filter(name ->
+                        name.startsWith("group/")
+                            && loading
+                                .layout()
+                                .isInActionGroup(module, name.substring("group/".length()))),
                 Stream.of(module))
             .flatMap(name -> all.get(name).stream())
             .map(Value.Entries.class::cast)
@@ -465,28 +461,26 @@ final class TaskReader {
     String key = form.keyword();
     return fields
         .value(key)
-        .filter(
-            value -> {
-              if (!fits(form, value) && !(fields.isAnsible() && form != Loop.Form.LOOP)) {
-                fields.reportError(
-                    "Invalid keyword value",
-                    value.place(),
-                    "\"%s\" must be %s, but was %s."
-                        .formatted(
-                            key,
-                            switch (form) {
-                              case DICT -> "a mapping, or a template that yields one";
-                              case SEQUENCE -> "a string such as \"start=1 end=5\"";
-                              case FILEGLOB, FIRST_FOUND, INVENTORY_HOSTNAMES ->
-                                  "a string or a list of strings";
-                              default ->
-                                  "a list, or a template that yields one such as \"${users}\"";
-                            },
-                            value.kind()));
-                return false;
-              }
-              return true;
-            });
+        .filter(value -> {
+          if (!fits(form, value) && !(fields.isAnsible() && form != Loop.Form.LOOP)) {
+            fields.reportError(
+                "Invalid keyword value",
+                value.place(),
+                "\"%s\" must be %s, but was %s."
+                    .formatted(
+                        key,
+                        switch (form) {
+                          case DICT -> "a mapping, or a template that yields one";
+                          case SEQUENCE -> "a string such as \"start=1 end=5\"";
+                          case FILEGLOB, FIRST_FOUND, INVENTORY_HOSTNAMES ->
+                              "a string or a list of strings";
+                          default -> "a list, or a template that yields one such as \"${users}\"";
+                        },
+                        value.kind()));
+            return false;
+          }
+          return true;
+        });
   }
 
   /** Returns whether a form of loop accepts a value, or may accept what it yields. */

@@ -25,11 +25,10 @@ final class VariablePairs {
       return pairs;
     }
     // As in Ansible before 2.19: this form has no other way to write a boolean.
-    typed.replaceAll(
-        (_, value) ->
-            value.toString().matches("(?i)true|false|yes|no")
-                ? new Value.Bool(value.toString().matches("(?i)true|yes"), value.place())
-                : value);
+    typed.replaceAll((_, value) ->
+        value.toString().matches("(?i)true|false|yes|no")
+            ? new Value.Bool(value.toString().matches("(?i)true|yes"), value.place())
+            : value);
     return new Value.Entries(typed, pairs.keyPlaces(), false, pairs.place());
   }
 }

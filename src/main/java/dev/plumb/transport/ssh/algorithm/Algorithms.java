@@ -31,6 +31,7 @@ import net.schmizz.sshj.common.SecurityUtils;
 import net.schmizz.sshj.signature.Signature;
 import net.schmizz.sshj.signature.SignatureECDSA;
 import net.schmizz.sshj.transport.cipher.Cipher;
+import net.schmizz.sshj.transport.compression.DelayedZlibCompression;
 import net.schmizz.sshj.transport.compression.NoneCompression;
 import net.schmizz.sshj.transport.kex.Curve25519SHA256;
 import net.schmizz.sshj.transport.kex.DHGexSHA256;
@@ -189,7 +190,8 @@ public final class Algorithms {
    */
   public static boolean preferCompression(Config config) {
     boolean isChange = config.getCompressionFactories().size() == 1;
-    config.setCompressionFactories(List.of(new BoundedZlib(), new NoneCompression.Factory()));
+    config.setCompressionFactories(
+        List.of(new DelayedZlibCompression.Factory(), new NoneCompression.Factory()));
     return isChange;
   }
 

@@ -190,19 +190,18 @@ class CalicoNodeModuleTest {
       environment.put("FELIX_LOGSEVERITYSCREEN", "debug");
       node.plan(
               ARGS,
-              with(
-                  c ->
-                      new Container(
-                          true,
-                          "quay.io/calico/node:latest",
-                          "sha256:1",
-                          environment,
-                          Set.of("/lib/modules:/lib/modules", "/etc:/etc"),
-                          "no",
-                          "bridge",
-                          false,
-                          3600,
-                          Set.of())))
+              with(c ->
+                  new Container(
+                      true,
+                      "quay.io/calico/node:latest",
+                      "sha256:1",
+                      environment,
+                      Set.of("/lib/modules:/lib/modules", "/etc:/etc"),
+                      "no",
+                      "bridge",
+                      false,
+                      3600,
+                      Set.of())))
           .needs(
               "image: quay.io/calico/node:latest -> quay.io/calico/node:v1.1.3\n"
                   + STEPS
@@ -225,19 +224,18 @@ class CalicoNodeModuleTest {
     void detectsAChangedImageOfTheSameName() {
       node.plan(
               ARGS,
-              with(
-                  c ->
-                      new Container(
-                          true,
-                          c.image(),
-                          "sha256:old",
-                          c.environment(),
-                          c.mounts(),
-                          c.restart(),
-                          c.network(),
-                          true,
-                          3600,
-                          Set.of())))
+              with(c ->
+                  new Container(
+                      true,
+                      c.image(),
+                      "sha256:old",
+                      c.environment(),
+                      c.mounts(),
+                      c.restart(),
+                      c.network(),
+                      true,
+                      3600,
+                      Set.of())))
           .needs("image id: sha256:old -> sha256:1\n" + STEPS);
     }
 

@@ -612,19 +612,17 @@ class DecisionTableTest {
     }
     Map<HostName, HostState> states = hosts.look();
     Map.of(1, first, 2, second)
-        .forEach(
-            (number, index) ->
-                states.compute(
-                    name(number),
-                    (_, state) ->
-                        index < 0
-                            ? state.withStatus(Optional.empty())
-                            : with(
-                                state,
-                                a ->
-                                    new MemberStatus(
-                                        a.ids(), List.of(), Set.of(), 0, index, false,
-                                        List.of()))));
+        .forEach((number, index) ->
+            states.compute(
+                name(number),
+                (_, state) ->
+                    index < 0
+                        ? state.withStatus(Optional.empty())
+                        : with(
+                            state,
+                            a ->
+                                new MemberStatus(
+                                    a.ids(), List.of(), Set.of(), 0, index, false, List.of()))));
     return states;
   }
 
@@ -731,21 +729,20 @@ class DecisionTableTest {
     cluster(1, 2, 3);
     Map<HostName, HostState> states = hosts.look();
     long three = hosts.ids().get("node3");
-    states.replaceAll(
-        (host, state) ->
-            host.equals(name(3))
-                ? state
-                : with(
-                    state,
-                    a ->
-                        new MemberStatus(
-                            a.ids(),
-                            a.members().stream().filter(m -> m.id() != three).toList(),
-                            a.healthy(),
-                            a.leader(),
-                            a.raftIndex(),
-                            false,
-                            List.of())));
+    states.replaceAll((host, state) ->
+        host.equals(name(3))
+            ? state
+            : with(
+                state,
+                a ->
+                    new MemberStatus(
+                        a.ids(),
+                        a.members().stream().filter(m -> m.id() != three).toList(),
+                        a.healthy(),
+                        a.leader(),
+                        a.raftIndex(),
+                        false,
+                        List.of())));
 
     assertThat(planOf(states)).containsExactly("refused: Two clusters");
   }
@@ -1048,15 +1045,14 @@ class DecisionTableTest {
         List<String> told = new ArrayList<>();
         needed
             .changes()
-            .forEach(
-                one ->
-                    told.add(
-                        "%s: %s: %s -> %s"
-                            .formatted(
-                                one.host(),
-                                one.change().described().property(),
-                                one.change().described().before(),
-                                one.change().described().after())));
+            .forEach(one ->
+                told.add(
+                    "%s: %s: %s -> %s"
+                        .formatted(
+                            one.host(),
+                            one.change().described().property(),
+                            one.change().described().before(),
+                            one.change().described().after())));
         yield told;
       }
       case ClusterPlan.Waiting<HostState> waits -> List.of("waits on " + waits.host());

@@ -207,13 +207,12 @@ class MembershipPropertiesTest {
             assertThat(host.settings).contains("ETCD_INITIAL_CLUSTER_STATE=existing");
           }
         }
-        hosts.specs.forEach(
-            (name, spec) -> {
-              Host host = hosts.hosts.get(name);
-              if (!spec.present() && host.seen) {
-                assertThat(host.runs() || host.enabled || host.data.isPresent()).isFalse();
-              }
-            });
+        hosts.specs.forEach((name, spec) -> {
+          Host host = hosts.hosts.get(name);
+          if (!spec.present() && host.seen) {
+            assertThat(host.runs() || host.enabled || host.data.isPresent()).isFalse();
+          }
+        });
       }
       case ClusterPlan.Refused<HostState> refused ->
           assertThat(refused.reason().detail()).isNotBlank();
@@ -313,37 +312,36 @@ class MembershipPropertiesTest {
           Specs.spec(20 + i, ""), random.nextBoolean(), random.nextInt(3) == 0 && i == 0);
     }
     hosts.elect();
-    hosts.hosts.forEach(
-        (name, host) -> {
-          int fault = random.nextInt(calm ? 24 : 12);
-          switch (fault) {
-            case 0 -> hosts.stop(name);
-            case 1 -> {
-              hosts.stop(name);
-              host.data = Optional.empty();
-            }
-            case 2 -> host.data = Optional.empty();
-            case 3 -> host.seen = false;
-            case 4 -> {
-              hosts.stop(name);
-              host.data = Optional.of(new Ids(SimulatedHosts.CLUSTER, 77 + name.hashCode()));
-            }
-            case 5 -> {
-              hosts.stop(name);
-              host.damaged = host.data.isPresent();
-            }
-            case 6 -> host.damaged = host.data.isPresent();
-            case 7 -> {
-              hosts.stop(name);
-              host.broken = true;
-            }
-            case 8 -> {
-              host.broken = true;
-              host.silent = true;
-            }
-            default -> {}
-          }
-        });
+    hosts.hosts.forEach((name, host) -> {
+      int fault = random.nextInt(calm ? 24 : 12);
+      switch (fault) {
+        case 0 -> hosts.stop(name);
+        case 1 -> {
+          hosts.stop(name);
+          host.data = Optional.empty();
+        }
+        case 2 -> host.data = Optional.empty();
+        case 3 -> host.seen = false;
+        case 4 -> {
+          hosts.stop(name);
+          host.data = Optional.of(new Ids(SimulatedHosts.CLUSTER, 77 + name.hashCode()));
+        }
+        case 5 -> {
+          hosts.stop(name);
+          host.damaged = host.data.isPresent();
+        }
+        case 6 -> host.damaged = host.data.isPresent();
+        case 7 -> {
+          hosts.stop(name);
+          host.broken = true;
+        }
+        case 8 -> {
+          host.broken = true;
+          host.silent = true;
+        }
+        default -> {}
+      }
+    });
     if (!founded) {
       hosts.hosts.values().forEach(Host::hasNoData);
     }

@@ -148,11 +148,10 @@ final class SimulatedHosts {
   boolean works(Member member) {
     return hostOf(member)
         .filter(host -> host.runs() && !host.silent)
-        .filter(
-            host ->
-                voters().size() == 1
-                    || Set.of(host.runsWith.get("ETCD_LISTEN_PEER_URLS").split(","))
-                        .containsAll(member.peerUrls()))
+        .filter(host ->
+            voters().size() == 1
+                || Set.of(host.runsWith.get("ETCD_LISTEN_PEER_URLS").split(","))
+                    .containsAll(member.peerUrls()))
         .isPresent();
   }
 
@@ -200,12 +199,11 @@ final class SimulatedHosts {
 
   Map<HostName, HostState> look() {
     Map<HostName, HostState> found = new TreeMap<>();
-    hosts.forEach(
-        (name, host) -> {
-          if (host.seen) {
-            found.put(name, state(host));
-          }
-        });
+    hosts.forEach((name, host) -> {
+      if (host.seen) {
+        found.put(name, state(host));
+      }
+    });
     return found;
   }
 
@@ -361,25 +359,21 @@ final class SimulatedHosts {
       members.values().stream()
           .filter(m -> String.join(",", m.peerUrls()).equals(url))
           .findFirst()
-          .ifPresent(
-              member -> {
-                host.data = Optional.of(new Ids(CLUSTER, member.id()));
-                host.runsWith = with;
-              });
+          .ifPresent(member -> {
+            host.data = Optional.of(new Ids(CLUSTER, member.id()));
+            host.runsWith = with;
+          });
     } else {
       // A list of another length than the cluster's turns it away.
       members.values().stream()
           .filter(m -> !m.started() && String.join(",", m.peerUrls()).equals(url))
-          .filter(
-              _ ->
-                  peers.size()
-                      == members.values().stream().mapToInt(m -> m.peerUrls().size()).sum())
+          .filter(_ ->
+              peers.size() == members.values().stream().mapToInt(m -> m.peerUrls().size()).sum())
           .findFirst()
-          .ifPresent(
-              member -> {
-                host.data = Optional.of(new Ids(CLUSTER, member.id()));
-                host.runsWith = with;
-              });
+          .ifPresent(member -> {
+            host.data = Optional.of(new Ids(CLUSTER, member.id()));
+            host.runsWith = with;
+          });
     }
   }
 

@@ -51,16 +51,14 @@ class AccessChecksTest {
     for (Map<HostName, Probe<ObservedHost>> probes = AccessChecks.probes(specs, found);
         !probes.isEmpty();
         probes = AccessChecks.probes(specs, found)) {
-      probes.forEach(
-          (host, probe) -> {
-            List<Exec> answers = new ArrayList<>();
-            for (Command question : probe.questions()) {
-              asked.add(host + ": " + question);
-              answers.add(
-                  Exec.Exited.of(0, output.apply(found.get(host), question.toString()), ""));
-            }
-            found.put(host, observed(probe.read(answers)));
-          });
+      probes.forEach((host, probe) -> {
+        List<Exec> answers = new ArrayList<>();
+        for (Command question : probe.questions()) {
+          asked.add(host + ": " + question);
+          answers.add(Exec.Exited.of(0, output.apply(found.get(host), question.toString()), ""));
+        }
+        found.put(host, observed(probe.read(answers)));
+      });
     }
     return AccessChecks.of(specs, found);
   }
@@ -119,16 +117,14 @@ class AccessChecksTest {
         """
         serves: [{port: 22000, clients: [docker]}]
         pulls: ['redis:7']
-        ranges: [{name: calico_pools, cidr: 10.0.0.0/8}]""";
+        ranges: [{name: calico_pools, cidr: 10.0.0.0/8}]\
+        """;
     host(1, args, "missing image redis:7");
     host(2, args);
 
     AccessChecks checks =
-        run(
-            (_, question) ->
-                question.contains("redis:7")
-                    ? "image redis:7\tno"
-                    : "closed 10.0.0.2 22000 no answer");
+        run((_, question) ->
+            question.contains("redis:7") ? "image redis:7\tno" : "closed 10.0.0.2 22000 no answer");
 
     assertThat(checks.problems().lines()).isEmpty();
     assertThat(checks.warnings().lines()).hasSize(3);
@@ -207,9 +203,8 @@ class AccessChecksTest {
     host(2, args, "missing image base:1");
 
     AccessChecks checks =
-        run(
-            (is, _) ->
-                is.has("10.0.0.1") ? "" : "input /srv/base\tcannot be read: it does not exist");
+        run((is, _) ->
+            is.has("10.0.0.1") ? "" : "input /srv/base\tcannot be read: it does not exist");
 
     assertThat(asked).hasSize(2);
     assertThat(checks.problems().lines()).isEmpty();

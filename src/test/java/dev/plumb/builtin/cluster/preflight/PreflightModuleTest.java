@@ -64,13 +64,12 @@ class PreflightModuleTest {
 
     module
         .furtherProbes(specs, found)
-        .forEach(
-            (host, probe) ->
-                found.put(
-                    host,
-                    ((Reading.Observed<ObservedHost>)
-                            probe.read(List.of(Exec.Exited.of(0, "1020\n", ""))))
-                        .state()));
+        .forEach((host, probe) ->
+            found.put(
+                host,
+                ((Reading.Observed<ObservedHost>)
+                        probe.read(List.of(Exec.Exited.of(0, "1020\n", ""))))
+                    .state()));
 
     assertThat(module.plan(specs, found)).isInstanceOf(ClusterPlan.InSync.class);
     found.put(new HostName("node1"), good(1).with(new HostClock(2000, true)));

@@ -426,17 +426,14 @@ class DockerContainerModuleTest {
       String env = "env: {PASSWORD: 'hunter22', KEY: \"line one\\nline two\"}";
 
       assertThat(changes(env, ABSENT).getFirst().steps())
-          .anySatisfy(
-              step -> {
-                assertThat(step).isInstanceOf(Step.Run.class);
-                Step.Run run = (Step.Run) step;
-                assertThat(run.command().input().utf8()).isEqualTo("PASSWORD=hunter22\n");
-                assertThat(run.command().environment())
-                    .isEqualTo(Map.of("KEY", "line one\nline two"));
-                assertThat(run.command().words()).contains("--env-file", "/dev/stdin", "KEY");
-                assertThat(String.join(" ", run.command().words()))
-                    .doesNotContain("hunter22", "line");
-              });
+          .anySatisfy(step -> {
+            assertThat(step).isInstanceOf(Step.Run.class);
+            Step.Run run = (Step.Run) step;
+            assertThat(run.command().input().utf8()).isEqualTo("PASSWORD=hunter22\n");
+            assertThat(run.command().environment()).isEqualTo(Map.of("KEY", "line one\nline two"));
+            assertThat(run.command().words()).contains("--env-file", "/dev/stdin", "KEY");
+            assertThat(String.join(" ", run.command().words())).doesNotContain("hunter22", "line");
+          });
       assertThat(changes(env, with(made(env), "env PASSWORD", "old")))
           .extracting(DockerContainerModuleTest::told)
           .containsExactly("env PASSWORD: different -> as declared");

@@ -20,9 +20,9 @@ class ReleasedDockerfileTest {
     String place =
         StateFolder.find("/dockerfiles")
             + """
-        mkdir -p "$d" && cp src/test/resources/released/%s/dockerfiles/team+app "$d/$0" && "$@"
-        rm "$d/$0"
-        """
+            mkdir -p "$d" && cp src/test/resources/released/%s/dockerfiles/team+app "$d/$0" && "$@"
+            rm "$d/$0"
+            """
                 .formatted(release);
     // Not every system can check out a file with the colon of the stored name.
     List<String> words = new ArrayList<>(List.of("sh", "-c", place, "team+app:1"));

@@ -68,11 +68,11 @@ class DockerNetworkModuleTest {
       plan("connected: [web]")
           .needs(
               """
-          node0: web: disconnected -> connected
-            run docker network connect -- n web
-          node0: old: connected -> disconnected
-            run docker network disconnect --force -- n old
-          """);
+              node0: web: disconnected -> connected
+                run docker network connect -- n web
+              node0: old: connected -> disconnected
+                run docker network disconnect --force -- n old
+              """);
       plan("connected: [web], appends: true")
           .needs("node0: web: disconnected -> connected\n  run docker network connect -- n web");
     }
@@ -82,15 +82,15 @@ class DockerNetworkModuleTest {
       plan("internal: true, force: true")
           .needs(
               """
-          node0: old: connected -> disconnected
-            run docker network disconnect --force -- n old
-          node0: internal: false -> true
-            run docker network rm n
-          node0: network: removed -> recreated
-            run docker network create --driver bridge --internal -- n
-          node0: old: disconnected -> connected
-            run docker network connect -- n old
-          """);
+              node0: old: connected -> disconnected
+                run docker network disconnect --force -- n old
+              node0: internal: false -> true
+                run docker network rm n
+              node0: network: removed -> recreated
+                run docker network create --driver bridge --internal -- n
+              node0: old: disconnected -> connected
+                run docker network connect -- n old
+              """);
     }
 
     @Test

@@ -83,14 +83,15 @@ class DockerSwarmServiceModuleTest {
         .describes("service: absent -> present, image app")
         .needs(
             """
-        node1: service: absent -> present
-          run docker API: POST /services/create
-          run wait for the tasks of web 120 created
-        """);
+            node1: service: absent -> present
+              run docker API: POST /services/create
+              run wait for the tasks of web 120 created
+            """);
     assertThat(body(planned))
         .isEqualTo(
             """
-            {"Name":"web","Mode":{"Replicated":{"Replicas":1}},"TaskTemplate":{"ContainerSpec":{"Image":"app:latest"}},"UpdateConfig":{"Parallelism":1,"Delay":90000000000}}""");
+            {"Name":"web","Mode":{"Replicated":{"Replicas":1}},"TaskTemplate":{"ContainerSpec":{"Image":"app:latest"}},"UpdateConfig":{"Parallelism":1,"Delay":90000000000}}\
+            """);
   }
 
   @Test
@@ -150,7 +151,8 @@ class DockerSwarmServiceModuleTest {
             0 of 1 tasks of the service web run. The others report:
                 rejected on node0: create v: volume name is too short, names should be at least two alphanumeric characters
             To read their output, run on node1:
-                docker service logs web""");
+                docker service logs web\
+            """);
   }
 
   @Test

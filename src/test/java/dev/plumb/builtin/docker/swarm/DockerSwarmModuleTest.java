@@ -88,11 +88,10 @@ class DockerSwarmModuleTest {
   /** Returns the changes of all rounds, without their steps. */
   private static List<String> changes(ClusterHarness<SwarmSpec, SwarmState>.Scenario scenario) {
     return scenario.plan().rounds().stream()
-        .flatMap(
-            round ->
-                round instanceof ClusterPlan.Needed<SwarmState> needed
-                    ? needed.changes().stream()
-                    : Stream.empty())
+        .flatMap(round ->
+            round instanceof ClusterPlan.Needed<SwarmState> needed
+                ? needed.changes().stream()
+                : Stream.empty())
         .map(one -> one.host() + ": " + one.change().describe())
         .toList();
   }

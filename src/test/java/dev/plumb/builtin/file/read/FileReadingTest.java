@@ -134,7 +134,8 @@ class FileReadingTest {
         .withDetail(
             """
             There is no directory /srv/none on the host. A task before this one can create it:
-                file: path=/srv/none state=directory""");
+                file: path=/srv/none state=directory\
+            """);
   }
 
   private static String name(Map<String, Value> made) {

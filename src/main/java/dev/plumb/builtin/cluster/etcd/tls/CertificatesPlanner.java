@@ -49,10 +49,9 @@ final class CertificatesPlanner {
                       spec.directory(), HostName.join(ending), spec.renewDays(), howToReplace())));
     }
     List<HostName> renewed =
-        hosts(
-            h ->
-                state(h).faults().containsKey("client")
-                    && (state(h).has(Flag.TRUSTS) || state(h).modes().containsKey("client.crt")));
+        hosts(h ->
+            state(h).faults().containsKey("client")
+                && (state(h).has(Flag.TRUSTS) || state(h).modes().containsKey("client.crt")));
     if (!renewed.isEmpty()) {
       warnings.add(
           Diagnostic.warning(
@@ -110,13 +109,12 @@ final class CertificatesPlanner {
 
   private Set<String> unprobed() {
     Set<String> names = new TreeSet<>();
-    specs.forEach(
-        (host, spec) -> {
-          names.addAll(spec.memberHosts());
-          if (spec.isMember()) {
-            names.add(host.value());
-          }
-        });
+    specs.forEach((host, spec) -> {
+      names.addAll(spec.memberHosts());
+      if (spec.isMember()) {
+        names.add(host.value());
+      }
+    });
     states.keySet().forEach(host -> names.remove(host.value()));
     return names;
   }

@@ -85,35 +85,33 @@ final class CertificatesRound {
     List<String> addresses =
         Stream.concat(spec.addresses().stream(), found.advertised().stream()).toList();
     faults(ca)
-        .forEach(
-            (name, fault) -> {
-              Step step =
-                  name.equals("client")
-                      ? CertificateSteps.issueClient(by, host, spec)
-                      : CertificateSteps.issueMember(by, host, spec, addresses);
-              changes.add(Change.of(name + ".crt", fault, "issued", step));
-              modes.keySet().removeAll(Set.of(".", name + ".crt", name + ".key"));
-            });
+        .forEach((name, fault) -> {
+          Step step =
+              name.equals("client")
+                  ? CertificateSteps.issueClient(by, host, spec)
+                  : CertificateSteps.issueMember(by, host, spec, addresses);
+          changes.add(Change.of(name + ".crt", fault, "issued", step));
+          modes.keySet().removeAll(Set.of(".", name + ".crt", name + ".key"));
+        });
   }
 
   /** Corrects the files that no other change writes. */
   void correctModes() {
-    modes.replaceAll(
-        (file, now) -> {
-          String mode = file.equals(".") ? "755" : file.endsWith(".key") ? "600" : "644";
-          String owner = file.equals(spec.memberFiles() + ".key") ? spec.user().value() : "root";
-          String path = spec.directory() + (file.equals(".") ? "" : "/" + file);
-          if (!now.equals(mode + " " + owner)) {
-            changes.add(
-                Change.of(
-                    "mode and owner of " + path,
-                    now,
-                    mode + " " + owner,
-                    Step.run("chown", "--", owner, path),
-                    Step.run("chmod", "--", "00" + mode, path)));
-          }
-          return mode + " " + owner;
-        });
+    modes.replaceAll((file, now) -> {
+      String mode = file.equals(".") ? "755" : file.endsWith(".key") ? "600" : "644";
+      String owner = file.equals(spec.memberFiles() + ".key") ? spec.user().value() : "root";
+      String path = spec.directory() + (file.equals(".") ? "" : "/" + file);
+      if (!now.equals(mode + " " + owner)) {
+        changes.add(
+            Change.of(
+                "mode and owner of " + path,
+                now,
+                mode + " " + owner,
+                Step.run("chown", "--", owner, path),
+                Step.run("chmod", "--", "00" + mode, path)));
+      }
+      return mode + " " + owner;
+    });
   }
 
   Stream<HostChange> changes() {

@@ -87,11 +87,10 @@ record CertificatesSpec(
   @Override
   public void stateEffects(StatedEffects effects) {
     effects
-        .changes(
-            change ->
-                (change.property().equals("CA") || change.after().equals("issued"))
-                    && !List.of(ChangeWords.ABSENT, CertificatesRound.WITHOUT_KEY)
-                        .contains(change.before()))
+        .changes(change ->
+            (change.property().equals("CA") || change.after().equals("issued"))
+                && !List.of(ChangeWords.ABSENT, CertificatesRound.WITHOUT_KEY)
+                    .contains(change.before()))
         .forEach(
             change -> effects.add(HostEffect.Kind.REPLACE, change.property() + " in " + directory));
   }

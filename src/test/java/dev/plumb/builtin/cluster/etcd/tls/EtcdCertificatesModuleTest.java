@@ -181,11 +181,10 @@ class EtcdCertificatesModuleTest {
 
   private static List<HostChange> all(ClusterHarness.Planned<HostCertificates> planned) {
     return planned.rounds().stream()
-        .flatMap(
-            round ->
-                round instanceof ClusterPlan.Needed<HostCertificates> needed
-                    ? needed.changes().stream()
-                    : Stream.empty())
+        .flatMap(round ->
+            round instanceof ClusterPlan.Needed<HostCertificates> needed
+                ? needed.changes().stream()
+                : Stream.empty())
         .toList();
   }
 
