@@ -8,7 +8,6 @@ import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
-import io.nats.client.api.KeyValueEntry;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -135,7 +134,8 @@ final class SharedRun {
   }
 
   private Optional<byte[]> segment(int number) {
-    return bus.find(bus.runs(), entry(number)).map(KeyValueEntry::getValue);
+    return bus.find(bus.runs(), entry(number))
+        .flatMap(found -> Optional.ofNullable(found.getValue()));
   }
 
   private static Part part(Value value) {

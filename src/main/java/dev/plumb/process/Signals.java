@@ -19,6 +19,7 @@ public final class Signals {
   private final Method handle;
   private final Object restore;
 
+  @SuppressWarnings("ReferenceEquality") // The proxy has no other equals.
   private Signals(List<String> names, Runnable onSignal) throws ReflectiveOperationException {
     this.names = names;
     Class<?> signal = Class.forName(SIGNAL);

@@ -21,7 +21,7 @@ public final class ReviewOrder {
   public static List<EqualResults.Group> of(List<TaskResult> results) {
     return EqualResults.group(results.stream().filter(Markup::isNotable), TaskResult::declared)
         .stream()
-        .sorted(Comparator.comparing(group -> rank(group.result())))
+        .sorted(Comparator.comparingInt(group -> rank(group.result())))
         .toList();
   }
 

@@ -201,20 +201,20 @@ class QuietTerminalTest {
 
   @ParameterizedTest
   @CsvSource(
-      delimiter = '#',
+      delimiter = '~',
       quoteCharacter = '`',
       textBlock =
           """
-          true -m; true         # true
-          echo a | cat          # true
-          echo a >/dev/null     # true
-          true && true          # true
-          echo 'a | b; c'       # false
-          echo "a && b"         # false
-          echo a|b              # false
-          echo http://h/?a=1&b  # false
-          echo {} \\; -print    # false
-          echo {} ; -print      # false
+          true -m; true         ~ true
+          echo a | cat          ~ true
+          echo a >/dev/null     ~ true
+          true && true          ~ true
+          echo 'a | b; c'       ~ false
+          echo "a && b"         ~ false
+          echo a|b              ~ false
+          echo http://h/?a=1&b  ~ false
+          echo {} \\; -print    ~ false
+          echo {} ; -print      ~ false
           """)
   void warnsOfOperatorsInACommandWithoutAShell(String command, boolean warns) {
     assertThat(plumb(true, "run", "app1", "-a", command)).as(output).isZero();

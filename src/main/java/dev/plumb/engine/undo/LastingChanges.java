@@ -144,7 +144,7 @@ public final class LastingChanges {
    * fit these.
    */
   public Optional<String> firstThatBindsFiles(HostName host) {
-    return Stream.ofNullable(byHost.get(host))
+    return Optional.ofNullable(byHost.get(host)).stream()
         .flatMap(Queue::stream)
         .filter(Call::bindsFiles)
         .map(Call::description)

@@ -152,7 +152,7 @@ public final class ConnectionRules {
   }
 
   private static Stream<Value> constant(Map<String, Value> vars, String name) {
-    return Stream.ofNullable(vars.get(name))
+    return Optional.ofNullable(vars.get(name)).stream()
         .filter(value -> !(value instanceof Value.Text text && text.template()));
   }
 

@@ -48,6 +48,7 @@ final class ValueTests {
     return FOR_UNDEFINED.contains(name);
   }
 
+  @SuppressWarnings("ReferenceEquality") // The test "sameas" asks for it.
   private static Object apply(String name, CallArgs args, Surroundings around) {
     Object value = args.get("value");
     return switch (name) {

@@ -222,7 +222,7 @@ final class TemplateCompiler {
     TemplateGuard.install();
     Configuration c =
         new Configuration(Configuration.VERSION_2_3_34) {
-          /** Loads an included template again for each use. */
+          // Loads an included template again for each use.
           @Override
           public @Nullable Template getTemplate(
               String name,

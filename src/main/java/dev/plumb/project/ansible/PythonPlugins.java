@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +105,7 @@ final class PythonPlugins implements JinjaPlugins {
     }
     return question.equals("names") && found instanceof Map<?, ?> map
         ? Value.texts(map.keySet().stream().map(String::valueOf).toList())
-        : Value.list(Stream.ofNullable(found).map(PyValues::toValue).toList());
+        : Value.list(found == null ? List.of() : List.of(PyValues.toValue(found)));
   }
 
   @Override

@@ -315,7 +315,7 @@ public final class Adoption {
         check.plays().reversed().stream()
             .filter(each -> EngineRun.names(each.hosts()).contains(request.host()))
             .map(each -> each.target().play())
-            .min(Comparator.comparing(each -> OtherHosts.of(check, each).size()))
+            .min(Comparator.comparingInt(each -> OtherHosts.of(check, each).size()))
             .orElseThrow();
     Path file = freeName();
     int count;

@@ -85,7 +85,7 @@ final class NewPlaybook {
             .min(
                 Comparator.comparing(
                         (Value value) -> !value.place().source().equals(model.place().source()))
-                    .thenComparing(value -> value.place().line()))
+                    .thenComparingInt(value -> value.place().line()))
             .ifPresent(value ->
                 lines.add("  " + keyword.replace("user", "remote_user") + ": " + written(value)));
       }

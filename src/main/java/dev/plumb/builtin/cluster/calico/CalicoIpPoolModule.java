@@ -151,7 +151,7 @@ public final class CalicoIpPoolModule
       return found.pools().stream()
           .filter(pool -> spec.pools().stream().noneMatch(kept -> kept.cidr().equals(pool.cidr())))
           .filter(pool -> pool.cidr().isV6() == spec.cidr().isV6())
-          .max(Comparator.comparing(pool -> PoolProbe.users(found, pool.cidr()).size()));
+          .max(Comparator.comparingInt(pool -> PoolProbe.users(found, pool.cidr()).size()));
     }
 
     private Pools with(Optional<Pool> is, Pool wanted) {

@@ -256,7 +256,10 @@ public final class ExpressionParser {
       value = primary();
     }
     value = postfix(first, from(first, value));
-    while (filters) {
+    if (!filters) {
+      return value;
+    }
+    while (true) {
       if (accept("|")) {
         value = filter(value);
       } else if (accept("is")) {
@@ -264,10 +267,9 @@ public final class ExpressionParser {
       } else if (here().is("(")) {
         value = from(first, new Expr.Call(value, args()));
       } else {
-        break;
+        return value;
       }
     }
-    return value;
   }
 
   /** Reads one filter, without the bar before it. */
