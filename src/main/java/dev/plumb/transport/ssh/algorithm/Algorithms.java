@@ -23,6 +23,7 @@ import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.ConfigImpl;
 import net.schmizz.sshj.DefaultConfig;
+import net.schmizz.sshj.SecurityProfile;
 import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.common.LoggerFactory;
@@ -242,7 +243,7 @@ public final class Algorithms {
     List<Factory.Named<T>> known = new ArrayList<>(byDefault);
     if (sign != '-') {
       // This loads all algorithms of the JDK.
-      known.addAll(all.apply(new DefaultConfig()));
+      known.addAll(all.apply(new DefaultConfig(SecurityProfile.LEGACY)));
     }
     List<Factory.Named<T>> named = new ArrayList<>();
     for (String pattern : patterns) {
