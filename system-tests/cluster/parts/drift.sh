@@ -109,8 +109,11 @@ network_is_removed() {
   on node0 systemctl stop mesos-scheduler && patience=60 eventually network_is_emptied && on node0 systemctl start mesos-scheduler
 }
 
+# dockerd can leave the endpoint of a removed container in etcd.
 network_is_emptied() {
-  each_host on 'docker ps -q --filter name=^mesos- | xargs -r docker rm -f' && on node0 docker network rm calico
+  each_host on 'docker ps -q --filter name=^mesos- | xargs -r docker rm -f' &&
+    on node0 'docker network inspect -f "{{range .Containers}}{{println .Name}}{{end}}" calico | xargs -rn1 docker network disconnect -f calico
+      docker network rm calico'
 }
 
 attribute_is_changed() {

@@ -62,7 +62,7 @@ class RoutesTest {
   /**
    * @param name begins with a keyword, an option or the class of a guard
    */
-  private record Row(String name, Consumer<RouteRun> assertions) {
+  record Row(String name, Consumer<RouteRun> assertions) {
     @Override
     public String toString() {
       return name;

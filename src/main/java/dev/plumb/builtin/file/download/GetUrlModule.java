@@ -285,7 +285,7 @@ public final class GetUrlModule
         place.entry instanceof FileEntry.Regular regular
             ? regular
             : new FileEntry.Regular(FileAttributes.ofNewFile(Permissions.NEW_FILE));
-    boolean missing = old != place.entry;
+    boolean missing = !(place.entry instanceof FileEntry.Regular);
     Optional<FileMode> mode = spec.access().modeFor(old.attributes().mode(), false);
     List<Change> changes = new ArrayList<>();
     changes.add(
