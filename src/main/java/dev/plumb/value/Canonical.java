@@ -131,6 +131,7 @@ public final class Canonical {
   }
 
   /** Returns the value of a component, also of a record that is not public. */
+  @SuppressWarnings("ReferenceEquality") // It asks whether the switch has replaced the value.
   public static Object component(Record structure, RecordComponent component) {
     try {
       component.getAccessor().setAccessible(true);

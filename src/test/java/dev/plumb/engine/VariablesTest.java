@@ -27,7 +27,7 @@ class VariablesTest {
   @TempDir Path folder;
 
   /** A place where a variable can be set. */
-  private enum Level {
+  enum Level {
     ROLE_DEFAULTS,
     INVENTORY_GROUP_ALL,
     INVENTORY_GROUP,

@@ -91,7 +91,7 @@ record FilterThings(TableRef where) {
             .distinct()
             .filter(name -> !old.chain(name).equals(now.chain(name)))
             .sorted(
-                Comparator.comparing((String name) ->
+                Comparator.comparingInt((String name) ->
                         old.chain(name).isEmpty() ? 0 : now.chain(name).isEmpty() ? 2 : 1)
                     .thenComparing(name -> name))
             .toList()) {

@@ -26,7 +26,7 @@ final class XmlPath {
       if (step(other).equals(step(node)) || (step(node).equals("*") && other instanceof Element)) {
         all++;
       }
-      if (other == node) {
+      if (other.isSameNode(node)) {
         before = all;
       }
     }

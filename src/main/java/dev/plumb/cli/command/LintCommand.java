@@ -207,8 +207,8 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     List<Diagnostic> sorted = new ArrayList<>(JinjaProblems.condensed(eachOnce(found)));
     sorted.sort(
         Comparator.comparing((Diagnostic d) -> d.place().source().name())
-            .thenComparing(d -> d.place().line())
-            .thenComparing(d -> d.place().column()));
+            .thenComparingInt(d -> d.place().line())
+            .thenComparingInt(d -> d.place().column()));
     if (options.listTasks()) {
       PlaybookListing.tasks(playbooks, RunOptions.of(Mode.CHECK), environment.out());
     }
