@@ -71,13 +71,13 @@ copy:
   - [{}, {}, {}, {group: adm}, {follow: true}, {local_follow: false}]
   result: [r.changed, r.dest, r.checksum, r.mode]
 
-shell:
+shell:  # Only a command that reads its input gets one: Ansible fails if the command has ended before it writes.
   plain: true
   arguments:
-  - [{free: echo a  b}, {free: "cd HERE; ls | sort -r | head -3"}, {free: 'echo ${HOME:-none} $0'}, {free: "echo $((1 + 1)) >HERE/new"}, {free: touch HERE/new creates=HERE/new}, {free: "cat <<E\n  é\nE\n"}, {free: "exit 3"}, {free: "a=b; echo $a"}, {free: "echo 'a\\nb'"},
+  - [{free: echo a  b}, {free: "cd HERE; ls | sort -r | head -3"}, {free: 'echo ${HOME:-none} $0'}, {free: "echo $((1 + 1)) >HERE/new"}, {free: touch HERE/new creates=HERE/new}, {free: "cat <<E\n  é\nE\n"}, {free: "exit 3"}, {free: "a=b; echo $a"}, {cmd: "cat; echo 'a\\nb'", stdin: "x\n"},
      {cmd: "set -o pipefail; false | true", executable: /bin/bash}, {cmd: cat HERE/latin | wc -c}, {cmd: 'echo "a" # x'}, {cmd: "false || echo \"it's\""}, {cmd: "for i in 1 2; do\n  echo $i\ndone"}, {cmd: 'sleep 0 & wait; echo $?'}, {cmd: "echo a; false"}, {cmd: 'read x; echo "$x"', stdin: a b},
      {free: "echo a=b | tr a c"}, {free: "printf 'a\\n\\n\\n'"}, {free: "ls HERE/*.none 2>/dev/null"}, {free: "echo a \\\n  b"}, {free: "echo \"a   b\"   c"}, {free: "awk 'BEGIN { print \"{}\" }'"}, {cmd: "echo out; echo err >&2; exit 1"}]
-  - args: [~, ~, ~, {chdir: HERE}, {chdir: HERE/none}, {creates: HERE/file}, {creates: "HERE/fi*"}, {removes: HERE/none}, {executable: /bin/bash}, {stdin: "x\n"}]
+  - args: [~, ~, ~, {chdir: HERE}, {chdir: HERE/none}, {creates: HERE/file}, {creates: "HERE/fi*"}, {removes: HERE/none}, {executable: /bin/bash}, ~]
   result: [r.changed, r.rc, r.stdout, r.stderr, r.stdout_lines, r.cmd]
   always: .
 
