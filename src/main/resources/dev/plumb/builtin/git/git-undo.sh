@@ -1,9 +1,7 @@
 # title: git checkout of the former commit
-# usage: DIRECTORY COMMIT BRANCH GIT RECURSIVE UMASK
-# include remote/enter.sh
-dest=$1 commit=$2 branch=$3 git=$4 recursive=$5
-[ -z "$6" ] || umask "$6"
-visit "$dest"
+# include git-undo-arguments.sh
+# git leaves a file alone whose entry in the index is that of the commit.
+[ $# = 0 ] || "$git" --literal-pathspecs reset -q "$commit" -- "$@" || exit
 set -- --detach
 # A branch that has moved elsewhere has somebody's commits.
 if [ "$branch" ]; then
