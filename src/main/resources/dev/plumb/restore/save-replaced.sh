@@ -17,7 +17,8 @@ describe_entries() {
   xargs -0 -r sh -c 'find "$@" -prune -exec stat -c "%f:%u:%g %n" -- {} + -type f -exec sha256sum -- {} +' describe
 } 2>/dev/null
 
-# Saves what a merge of the directory /proc/self/fd/4 would change in the working directory.
+# Saves what a merge of the directory /proc/self/fd/4 would change in the working directory. A file that keeps its content
+# needs no copy. A mode begins with 4 for a directory, and with 8 for a file. sha256sum escapes a name with a backslash.
 save_replaced() {
   [ "$PLUMB_SAVE" ] || return 0
   if [ -z "$(find . -mindepth 1 -maxdepth 1 ! -name '.plumb-*' | head -n 1)" ]; then echo 'vcft .' | save_entries; return; fi
@@ -31,18 +32,22 @@ save_replaced() {
     echo
     staged_names | (cd -P /proc/self/fd/4 && describe_entries)
     # No log can have such a name, so it gets a gap.
-    [ -z "$(cd -P /proc/self/fd/4 && find . -name '*[[:cntrl:]]*' | head -n 1)" ] || printf '8 ./\t\n'
+    [ -z "$(cd -P /proc/self/fd/4 && find . -name '*[[:cntrl:]]*' | head -n 1)" ] || printf '8000: ./\t\n'
   } | awk '
     $0 == "" { is_staged = 1; next }
     /^\\/ { next }
     { name = substr($0, index($0, " ./") + 1) }
     !is_staged { present[name]; same[$0]; if ($1 == "lost") differs[name]; next }
-    name in done { next }
+    !/^....:/ { if (!($0 in same)) flags[name] = "lxc"; next }
     !(name in present) {
-      parent = name; sub(/\/[^\/]*$/, "", parent); done[name]
+      parent = name; sub(/\/[^\/]*$/, "", parent)
       if (parent == "." || parent in present) print "ct " name
       next
     }
-    !($0 in same) || name in differs || /^a...:/ || index(name, "\\") { done[name]; print (/^4...:/ ? "xf " : "lxc ") name }
+    { names[++count] = name }
+    /^4/ { if (!($0 in same) || name in differs) flags[name] = "xf"; next }
+    !/^8/ || index(name, "\\") { flags[name] = "lxc"; next }
+    !(name in flags) && (!($0 in same) || name in differs) { flags[name] = "x" }
+    END { for (i = 1; i <= count; i++) if (names[i] in flags) print flags[names[i]] " " names[i] }
   ' | save_entries
 }

@@ -73,7 +73,8 @@ class FullDiskTest extends TeamFixture {
     fill(how, "{copy: {dest: ~start, content: bad}, notify: restart}");
 
     assertThat(plumb(3, "apply site.yml --safe"))
-        .contains("~start is not replaced: the task notifies a handler", "--no-safe");
+        .contains(
+            "Change not made", "~start is not replaced: the task notifies a handler", "--no-safe");
 
     assertThat(top.resolve("h/start")).hasContent("good");
     assertThat(top.resolve("h/starts")).doesNotExist();
@@ -89,10 +90,13 @@ class FullDiskTest extends TeamFixture {
         "{copy: {dest: ~old, content: ''}, notify: restart}",
         "{file: {path: ~old, mode: '0600'}, notify: restart}",
         "{file: {path: ~old, state: absent}, notify: restart}",
+        "{synchronize: {src: ~next/, dest: ~app, delete: true}, notify: restart}",
+        "{copy: {src: ~same/, dest: ~app, remote_src: true}, notify: restart}",
         FREE + "\n  - {copy: {dest: ~old, content: new}, notify: restart}"
       })
   void letsASafeApplyMakeTheChangesThatNeedNoCopy(String task) throws IOException {
-    sh("echo old >~old");
+    sh("mkdir ~app ~next ~same; echo old | tee ~old ~app/old ~same/old >~next/new");
+    sh("chmod 600 ~same/old; touch ~same/added");
     fill(BLOCKS, task);
 
     plumb(0, "apply site.yml --safe");

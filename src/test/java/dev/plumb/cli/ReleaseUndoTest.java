@@ -108,6 +108,8 @@ class ReleaseUndoTest extends TeamFixture {
     plumb(0, "undo last");
 
     sh("diff -r -x .git ~before ~app; git -C ~app status -s | cmp - ~status");
+    plumb(0, "undo last");
+    sh("diff -r -x .git ~repo ~app");
   }
 
   @ParameterizedTest

@@ -68,6 +68,18 @@ class SavedReleaseTest extends TeamFixture {
     assertUndoRestoresTheTree("synchronize: {src: ~next/, dest: ~app, delete: true}");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"mkdir ~app/next; touch ~app/next/start", "true"})
+  void restoresTheTopOfACopyBelowTheDestination(String before) {
+    Needs.root();
+    sh(before + "; find ~app -printf '%p %u\\n' | sort >~owners");
+    apply("copy: {src: ~next, dest: ~app, remote_src: true, owner: nobody}");
+
+    plumb(0, "undo last");
+
+    sh("find ~app -printf '%p %u\\n' | sort | cmp - ~owners");
+  }
+
   @Test
   void emptiesADestinationThatWasEmpty() {
     sh("rm -r ~app/*; touch ~next/lib/a");

@@ -35,7 +35,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
 
   private static final ShellScript COPY = ShellScript.of(HostTree.class, "host-tree-copy.sh");
 
-  private RemotePath root() {
+  RemotePath root() {
     RemotePath dest = spec.dest().path();
     return source.contents() ? dest : dest.child(source.name());
   }

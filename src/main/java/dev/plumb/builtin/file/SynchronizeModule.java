@@ -299,6 +299,11 @@ public final class SynchronizeModule
   }
 
   @Override
+  public String reversal() {
+    return "An undo restores its files, unless rsync has copied them from a host. A prune removes those that it made.";
+  }
+
+  @Override
   public Optional<UndoScope> undoScope(Spec spec, Found before, Found after) {
     return before instanceof Uploaded files
         ? new RsyncUpload(spec).undoScope(files)

@@ -166,7 +166,8 @@ final class PathHistory {
                           + UndoScope.MAX_ENTRIES
                           + " entries, or control characters in a name";
                   case "space" -> ", for whose copy the disk had no room";
-                  default -> ", which could not be read safely";
+                  default ->
+                      ", which could not be read safely, or has control characters in its name";
                 }));
   }
 }

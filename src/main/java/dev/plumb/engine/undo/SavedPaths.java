@@ -55,31 +55,32 @@ final class SavedPaths {
 
   void add(
       ModuleCall<?, ?> call, UndoScope scope, CallSteps steps, boolean secret, boolean notifies) {
-    boolean removes = onlyRemoves(call, scope, steps);
-    boolean isRequired = requiresCopies && !removes && !(call.spec() instanceof RestoreModule.Spec);
-    String common =
-        (secret ? "s" : "") + (removes ? "r" : "") + (isRequired ? (notifies ? "gn" : "g") : "");
+    String privacy = secret ? "s" : "";
+    boolean isRequired = requiresCopies && !(call.spec() instanceof RestoreModule.Spec);
+    String ofReplaced = privacy + (isRequired ? (notifies ? "gn" : "g") : "");
     // A job would write to the log after its request has ended.
     boolean namesEntries =
         steps.own().stream().anyMatch(SavingStep::isMarked)
             && !call.instance().task().has(TaskFlag.RUNS_IN_BACKGROUND);
     if (namesEntries) {
-      flagsOfStep = Optional.of(common);
+      flagsOfStep = Optional.of(ofReplaced);
     }
     // A write keeps the extended attributes, and renames the new file into place.
     String ofSteps = steps.own().stream().allMatch(Step.Write.class::isInstance) ? "l" : "x";
+    boolean onlyRemoves = onlyRemoves(call, steps);
     for (PathUse use : scope.paths()) {
+      String common =
+          onlyRemoves || use.access() == PathUse.Access.REMOVES ? privacy + "r" : ofReplaced;
       paths.add(common + ofSteps + flags(namesEntries ? use.withTree(false) : use) + use.path());
     }
   }
 
-  private static boolean onlyRemoves(ModuleCall<?, ?> call, UndoScope scope, CallSteps steps) {
+  private static boolean onlyRemoves(ModuleCall<?, ?> call, CallSteps steps) {
     if (call.spec() instanceof RestoreModule.Spec spec) {
       return spec.item() instanceof Restoration.OfThing(var thing, _) && thing.isPath();
     }
-    return scope.paths().stream().allMatch(use -> use.access() == PathUse.Access.REMOVES)
-        || steps.own().stream()
-            .allMatch(step -> step instanceof Step.Write write && write.content().size() == 0);
+    return steps.own().stream()
+        .allMatch(step -> step instanceof Step.Write write && write.content().size() == 0);
   }
 
   private static String flags(PathUse use) {

@@ -8,7 +8,7 @@ IFS=$newline
 # What is not known to be saved.
 arguments="$*"
 unset IFS
-exec 7>&2
+exec 7>&2 2>/dev/null
 
 # Prints the command line, the mapped files and the working directory of each process of a service or container.
 used_by_services() {
@@ -21,7 +21,7 @@ used_by_services() {
     sed -n 's|^[^/]*/|/|p' "$process/maps" | uniq
     echo "cwd $(readlink "$process/cwd")"
   done
-} 2>/dev/null
+}
 
 is_in_use() {
   [ "$in_use" ] || in_use=$(used_by_services; echo .)$newline

@@ -145,7 +145,7 @@ shift 4
 for argument; do
   how=${argument%%/*}
   save "/${argument#*/}" || say "P $(printf %s "/${argument#*/}" | tr '[:cntrl:]' '?')" '! access'
-done 2>/dev/null
+done
 cd "$log_dir" && set -- "$batch".* && [ -e "$1" ] && { sha256sum -- "$@" || give_up; }
 say E
 arguments=
