@@ -30,9 +30,9 @@ save_replaced() {
       staged_names | xargs -0 -r getfacl -spP -- | sed -n 's/^# file:/lost/p'
     } 2>/dev/null
     echo
-    staged_names | (cd -P /proc/self/fd/4 && describe_entries)
-    # No log can have such a name, so it gets a gap.
-    [ -z "$(cd -P /proc/self/fd/4 && find . -name '*[[:cntrl:]]*' | head -n 1)" ] || printf '8000: ./\t\n'
+    # No log can have a name with a control character. The last line gives it a gap for that, and for any failure.
+    staged_names | (cd -P /proc/self/fd/4 && describe_entries && [ -z "$(find . -name '*[[:cntrl:]]*' | head -n 1)" ]) ||
+      printf '8000: ./\t\n'
   } | awk '
     $0 == "" { is_staged = 1; next }
     /^\\/ { next }
