@@ -236,7 +236,6 @@ record RunParts(
             applied,
             redaction.withoutCredentials(),
             records.keepUndo(),
-            records.safe(),
             began,
             records.part().map(RecordOptions.Part::order),
             options.extraVars());

@@ -2,7 +2,6 @@ package dev.plumb.engine.undo;
 
 import dev.plumb.restore.FileState;
 import dev.plumb.restore.FormerFile;
-import dev.plumb.restore.UndoScope;
 import dev.plumb.value.RemotePath;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -159,15 +158,14 @@ final class PathHistory {
                 + switch (why) {
                   case "size" ->
                       ", which exceeded the limit of "
-                          + (UndoSpace.MAX_BYTES >> 20)
-                          + " MiB for the removals of a run";
+                          + UndoRecorder.MAX_MEBIBYTES
+                          + " MiB for a run";
                   case "entries" ->
                       ", which has more than "
-                          + UndoScope.MAX_ENTRIES
+                          + UndoRecorder.MAX_ENTRIES
                           + " entries, or control characters in a name";
-                  case "space" -> ", for whose copy the disk had no room";
-                  default ->
-                      ", which could not be read safely, or has control characters in its name";
+                  case "space" -> ", of which no copy could be written";
+                  default -> ", which could not be read safely";
                 }));
   }
 }
