@@ -236,6 +236,7 @@ record RunParts(
             applied,
             redaction.withoutCredentials(),
             records.keepUndo(),
+            records.safe(),
             began,
             records.part().map(RecordOptions.Part::order),
             options.extraVars());

@@ -16,6 +16,7 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,9 @@ public record FormerFile(
   private static final ShellScript RESTORE = ShellScript.of(FormerFile.class, "restore-file.sh");
   private static final int MAX_TEXT = 256 * 1024;
 
+  /** A saved file can have any size. */
+  private static final Duration TIME_FOR_DIGEST = Duration.ofMinutes(30);
+
   public FormerFile keepingAt(String place) {
     return after.filter(before::hasContentOf).isPresent()
         ? this
@@ -65,7 +69,9 @@ public record FormerFile(
     boolean hasContent = !before.isFile() || !before.content().isEmpty();
     boolean hasExtended = !(before.extended() + after.orElse(before).extended()).isEmpty();
     Command question =
-        STATE.command(path, hasContent ? "content" : "", hasExtended ? "attributes" : "");
+        STATE
+            .command(path, hasContent ? "content" : "", hasExtended ? "attributes" : "")
+            .withTimeout(TIME_FOR_DIGEST);
     Probe<FileState> state =
         Probe.of(
             question,

@@ -16,6 +16,9 @@ public record UndoScope(List<PathUse> paths, List<Transition> things, boolean co
   public static final UndoScope NOTHING = new UndoScope(List.of(), List.of(), true);
   public static final UndoScope IMPOSSIBLE = NOTHING.completeIf(false);
 
+  /** Of a tree that a call adds, removes or adjusts. What it replaces has no limit. */
+  public static final int MAX_ENTRIES = 1000;
+
   /** The kind of things that an undo does last, because they read the restored files. */
   public static final String REPEATED = "restart of";
 
@@ -42,6 +45,13 @@ public record UndoScope(List<PathUse> paths, List<Transition> things, boolean co
 
   public static UndoScope ofFiles(Stream<RemotePath> files) {
     return of(Footprint.NONE.with(PathUse.Access.WRITES, files));
+  }
+
+  public UndoScope and(PathUse.Access access, Stream<RemotePath> more) {
+    return new UndoScope(
+        Stream.concat(paths.stream(), more.map(path -> PathUse.of(access, path))).toList(),
+        things,
+        complete);
   }
 
   /** Adds a thing if it changes. */

@@ -66,6 +66,44 @@ class FullDiskTest extends TeamFixture {
     assertThat(top.resolve("h/starts")).hasContent("x");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {BLOCKS, INODES})
+  void replacesNoFileOfAServiceWithoutACopy(String how) throws IOException {
+    sh("echo good >~start");
+    fill(how, "{copy: {dest: ~start, content: bad}, notify: restart}");
+
+    assertThat(plumb(3, "apply site.yml --safe"))
+        .contains(
+            "Change not made", "~start is not replaced: the task notifies a handler", "--no-safe");
+
+    assertThat(top.resolve("h/start")).hasContent("good");
+    assertThat(top.resolve("h/starts")).doesNotExist();
+    plumb(0, "apply site.yml --no-safe");
+    assertThat(top.resolve("h/start")).hasContent("bad");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{copy: {dest: ~old, content: new}}",
+        "{copy: {dest: ~missing, content: new}, notify: restart}",
+        "{copy: {dest: ~old, content: ''}, notify: restart}",
+        "{file: {path: ~old, mode: '0600'}, notify: restart}",
+        "{file: {path: ~old, state: absent}, notify: restart}",
+        "{synchronize: {src: ~next/, dest: ~app, delete: true}, notify: restart}",
+        "{copy: {src: ~same/, dest: ~app, remote_src: true}, notify: restart}",
+        FREE + "\n  - {copy: {dest: ~old, content: new}, notify: restart}"
+      })
+  void letsASafeApplyMakeTheChangesThatNeedNoCopy(String task) throws IOException {
+    sh("mkdir ~app ~next ~same; echo old | tee ~old ~app/old ~same/old >~next/new");
+    sh("chmod 600 ~same/old; touch ~same/added");
+    fill(BLOCKS, task);
+
+    plumb(0, "apply site.yml --safe");
+
+    plumb(0, "check site.yml");
+  }
+
   /** Returns a task whose entries need more than the free rest of the record's last block. */
   private static String settings(int version) {
     return "{copy: {dest: '~${item}.conf', content: v%d}, loop: [a, b, c, d, e, f, g, h, i, j, k, l]}"

@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleaseUndoTest extends TeamFixture {
 
   private static final String GIT = "git: {repo: ~repo, dest: ~app, version: '${v}'}";
+  private static final String FORCED = GIT.replace("repo:", "force: true, repo:");
   private static final String COPY = "copy: {dest: ~app/code, content: '${v}'}";
   private static final String RESTART = "command: ~appctl restart";
 
@@ -86,12 +88,55 @@ class ReleaseUndoTest extends TeamFixture {
   }
 
   @Test
-  void doesNotClaimToReturnEditsThatWereDiscarded() {
-    sh("echo mine >~app/same");
-    declare("{git: {repo: ~repo, dest: ~app, version: bad, force: true}}");
-    plumb(0, "apply site.yml");
+  void doesNotClaimToReturnEditsThatItCannotSave() {
+    sh("cd ~app; touch 'a\tb'; git add .");
+    declare("{" + FORCED + "}");
+    plumb(0, "apply site.yml -e v=bad");
 
     assertThat(plumb(6, "undo last")).contains("add --partial");
+
+    assertThat(file("app/code")).hasContent("bad");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"echo mine >same", "echo mine >code", "echo mine >gone", "rm code"})
+  void returnsTheEditsThatForceHasDiscarded(String edit) {
+    sh("cd ~app; %s; git status -s >~status; cp -a ~app ~before".formatted(edit));
+    declare("{" + FORCED + "}");
+    plumb(0, "apply site.yml -e v=bad");
+
+    plumb(0, "undo last");
+
+    sh("diff -r -x .git ~before ~app; git -C ~app status -s | cmp - ~status");
+    plumb(0, "undo last");
+    sh("diff -r -x .git ~repo ~app");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"same, bad, live", "code, bad, live", "same, bad, next", "same, good, next"})
+  void returnsSettingsThatAreWrittenOverATrackedFile(String name, String version, String text) {
+    declare("{" + FORCED + "}", "copy: {dest: ~app/%s, content: '${text}'}".formatted(name));
+    plumb(0, "apply site.yml -e v=good -e text=live");
+    plumb(0, "apply site.yml -e v=%s -e text=%s".formatted(version, text));
+
+    plumb(0, "undo last");
+
+    assertThat(file("app/" + name)).hasContent("live");
+    assertThat(file("app/gone")).exists();
+  }
+
+  @Test
+  void trustsACheckoutOfAnotherUserOnlyIfTheTaskHas() {
+    Needs.root();
+    declare(
+        "{%s, environment: {GIT_CONFIG_COUNT: '1', GIT_CONFIG_KEY_0: safe.directory, GIT_CONFIG_VALUE_0: ~app}}"
+            .formatted(GIT));
+    plumb(0, "apply site.yml -e v=bad");
+    sh("chown -R nobody ~app");
+    assertThat(plumb(6, "undo last")).contains("dubious ownership");
+    plumb(0, "apply site.yml -e v=good");
+
+    plumb(0, "undo last");
 
     assertThat(file("app/code")).hasContent("bad");
   }

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Keeps a file on the host the same as one beside the playbook, as a text, or as another there. */
 public final class CopyModule
@@ -142,8 +143,7 @@ public final class CopyModule
     if (spec.src().orElse(null) instanceof FileSource.Folder folder) {
       return withParents(spec, found, new CopyTree(spec, folder).plan(found));
     }
-    if (spec.src().orElse(null) instanceof FileSource.OnHost onHost
-        && found.source().orElseThrow().entry() instanceof FileEntry.Directory) {
+    if (spec.src().orElse(null) instanceof FileSource.OnHost onHost && isDirectory(found)) {
       return withParents(spec, found, new HostTree(spec, onHost).plan(found));
     }
     Optional<FilePlacement.ContentSource> supply = contentSource(spec, found);
@@ -288,10 +288,19 @@ public final class CopyModule
 
   @Override
   public Optional<UndoScope> undoScope(CopySpec spec, CopyFound before, CopyFound after) {
+    if (spec.src().orElse(null) instanceof FileSource.OnHost onHost && isDirectory(before)) {
+      // The step changes the top of the copy before it saves what is below.
+      Stream<RemotePath> top = Stream.of(new HostTree(spec, onHost).root());
+      return Optional.of(UndoScope.of(footprint(spec)).and(PathUse.Access.DIRECTORY, top));
+    }
     return spec.src().orElse(null) instanceof FileSource.Folder folder
             && spec.labels().equals(FileLabels.NONE)
         ? Optional.of(new CopyTree(spec, folder).undoScope(before))
         : Optional.empty();
+  }
+
+  private static boolean isDirectory(CopyFound found) {
+    return found.source().orElseThrow().entry() instanceof FileEntry.Directory;
   }
 
   @Override

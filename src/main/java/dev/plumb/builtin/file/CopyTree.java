@@ -269,12 +269,24 @@ record CopyTree(
         .toList();
   }
 
-  /** Returns the paths that differ, so that an undo need not save the whole destination. */
+  /**
+   * Returns the paths that differ, so that an undo need not save the whole destination. Many new
+   * ones stay, because their removal would delay the return of the others.
+   */
   UndoScope undoScope(CopyFound found) {
     List<FileTree.Entry> entries = entries();
-    return UndoScope.ofFiles(
+    List<Integer> differing =
         IntStream.range(0, entries.size())
             .filter(i -> !(plan(entries.get(i), found.below().get(i)) instanceof Plan.InSync))
-            .mapToObj(i -> path(entries.get(i))));
+            .boxed()
+            .toList();
+    List<Integer> replaced =
+        differing.stream()
+            .filter(i -> found.below().get(i).entry() instanceof FileEntry.Present)
+            .toList();
+    boolean isWhole = differing.size() - replaced.size() <= UndoScope.MAX_ENTRIES;
+    return UndoScope.ofFiles(
+            (isWhole ? differing : replaced).stream().map(i -> path(entries.get(i))))
+        .completeIf(isWhole);
   }
 }

@@ -8,6 +8,7 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.internal.SavingStep;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -34,7 +35,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
 
   private static final ShellScript COPY = ShellScript.of(HostTree.class, "host-tree-copy.sh");
 
-  private RemotePath root() {
+  RemotePath root() {
     RemotePath dest = spec.dest().path();
     return source.contents() ? dest : dest.child(source.name());
   }
@@ -145,7 +146,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
               "files",
               found.difference().get(),
               "as in " + source.path(),
-              new Step.Run(command(COPY.text(), digits))));
+              new Step.Run(SavingStep.marked(command(COPY.text(), digits)))));
     }
     if (copy.entry() instanceof FileEntry.Present) {
       changes.addAll(mode.changes(root(), now));

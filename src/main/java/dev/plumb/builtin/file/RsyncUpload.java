@@ -13,7 +13,9 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ArgContext;
+import dev.plumb.module.PathUse;
 import dev.plumb.remote.Step;
+import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * copy}.
  */
 final class RsyncUpload {
+  private static final String OBSTACLES = "files of another type";
+
   private final SynchronizeModule.Spec spec;
   private final UploadOptions flags;
   private final RsyncFilter sender;
@@ -215,11 +219,8 @@ final class RsyncUpload {
       }
     }
     CopyFound after = found.copy().with(below);
-    Plan<CopyFound> copying =
-        new CopyTree(copy, folder, spec.existingOnly(), omitsModes(), directoryModes(folder, below))
-            .plan(after);
-    List<Change> changes =
-        new ArrayList<>(removal("files of another type", root(folder), obstacles));
+    Plan<CopyFound> copying = tree(copy, folder, below).plan(after);
+    List<Change> changes = new ArrayList<>(removal(OBSTACLES, root(folder), obstacles));
     if (copying instanceof Plan.Needed<CopyFound>(List<Change> needed, CopyFound expected)) {
       changes.addAll(needed);
       after = expected;
@@ -228,6 +229,26 @@ final class RsyncUpload {
     }
     changes.addAll(removal("other files", root(folder), surplus));
     return Plan.of(changes, after);
+  }
+
+  private CopyTree tree(CopySpec copy, FileSource.Folder folder, List<TargetFile> below) {
+    return new CopyTree(
+        copy, folder, spec.existingOnly(), omitsModes(), directoryModes(folder, below));
+  }
+
+  /** Returns the entries that differ; empty if an undo needs the whole destination. */
+  Optional<UndoScope> undoScope(Uploaded found) {
+    CopySpec copy = copy();
+    return copy.src().orElseThrow() instanceof FileSource.Folder folder
+            && plan(found) instanceof Plan.Needed<Found>(List<Change> changes, _)
+            && !changes.getFirst().property().equals(OBSTACLES)
+        ? Optional.of(
+            tree(copy, folder, found.copy().below())
+                .undoScope(found.copy())
+                .and(
+                    PathUse.Access.REMOVES,
+                    surplus(found.tree()).stream().map(root(folder)::child)))
+        : Optional.empty();
   }
 
   private static List<Change> removal(String what, RemotePath root, Collection<String> paths) {

@@ -26,6 +26,8 @@ import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
+import dev.plumb.restore.UndoScope;
+import dev.plumb.restore.Undoable;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
@@ -47,6 +49,7 @@ public final class SynchronizeModule
         DiffersFromAnsible<SynchronizeModule.Spec, SynchronizeModule.Found>,
         Warns<SynchronizeModule.Spec, SynchronizeModule.Found>,
         CopiesFromDelegate,
+        Undoable<SynchronizeModule.Spec, SynchronizeModule.Found>,
         ShowsLines<SynchronizeModule.Spec, SynchronizeModule.Found> {
 
   /** The direction. */
@@ -293,6 +296,18 @@ public final class SynchronizeModule
     return after instanceof Uploaded files
         ? plan(spec, new Uploaded(files.copy(), ReceiverTree.EMPTY))
         : Plan.inSync();
+  }
+
+  @Override
+  public String reversal() {
+    return "An undo restores its files, unless rsync has copied them from a host. A prune removes those that it made.";
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(Spec spec, Found before, Found after) {
+    return before instanceof Uploaded files
+        ? new RsyncUpload(spec).undoScope(files)
+        : Optional.empty();
   }
 
   @Override

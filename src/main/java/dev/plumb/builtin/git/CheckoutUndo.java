@@ -2,6 +2,7 @@ package dev.plumb.builtin.git;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.module.PathUse;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -16,12 +17,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Returns a checkout to its former commit, without the remote and without force. */
+/**
+ * Returns a checkout to its former commit, without the remote and without force. The files that the
+ * task has discarded return from their copies, so the commit leaves them alone.
+ */
 final class CheckoutUndo {
 
   private static final ShellScript QUERY =
       ShellScript.of(CheckoutUndo.class, "git-undo-query.sh").with("NOTE", GitRecovery.NOTE);
   private static final ShellScript RETURN = ShellScript.of(CheckoutUndo.class, "git-undo.sh");
+
+  /** Replaces the bytes of a name that is not UTF-8. */
+  private static final char UNDECODED = '\uFFFD';
 
   private CheckoutUndo() {}
 
@@ -29,26 +36,47 @@ final class CheckoutUndo {
     if (spec.bare()
         || !(before instanceof GitState.Checkout former)
         || !(after instanceof GitState.Checkout next)
-        || former.commit().isEmpty()
-        || former.commit().startsWith(next.commit())) {
+        || former.commit().isEmpty()) {
       return UndoScope.IMPOSSIBLE;
+    }
+    List<String> edited =
+        former.edited().stream()
+            .filter(name -> name.chars().noneMatch(each -> each == '"' || each == UNDECODED))
+            .limit(UndoScope.MAX_ENTRIES)
+            .toList();
+    UndoScope files =
+        UndoScope.NOTHING
+            .and(PathUse.Access.LINK, edited.stream().map(spec.dest()::child))
+            .completeIf(
+                edited.size() == former.edited().size()
+                    && former.modified() == !edited.isEmpty()
+                    && !spec.trackSubmodules()
+                    && spec.archive().isEmpty()
+                    && List.of(spec.url(), "file://" + spec.url()).contains(former.url()));
+    if (former.commit().startsWith(next.commit())) {
+      return files.completeIf(!edited.isEmpty() && former.differences().isEmpty());
     }
     String dest = spec.dest().value();
     // The arguments of both scripts after the directory and the commit.
-    String detail =
-        Words.join(
-            former.branch(),
-            spec.executable(),
-            String.valueOf(spec.recursive()),
-            spec.umask().map(Object::toString).orElse(""));
+    List<String> detail =
+        new ArrayList<>(
+            List.of(
+                former.branch(),
+                spec.executable(),
+                String.valueOf(spec.recursive()),
+                spec.umask().map(Object::toString).orElse(""),
+                former.foreign() ? "foreign" : ""));
+    detail.addAll(edited);
     Thing thing =
-        new Thing("git", UndoScope.CHECKOUT, dest, "", List.of(dest), former.commit(), detail);
-    return UndoScope.of(thing, thing.with(next.commit()))
-        .completeIf(
-            !former.modified()
-                && !spec.trackSubmodules()
-                && spec.archive().isEmpty()
-                && List.of(spec.url(), "file://" + spec.url()).contains(former.url()));
+        new Thing(
+            "git",
+            UndoScope.CHECKOUT,
+            dest,
+            "",
+            List.of(dest),
+            former.commit(),
+            Words.join(detail));
+    return files.and(thing, thing.with(next.commit()));
   }
 
   static Probe<Restorer.Found> restore(Thing left, Thing desired) {

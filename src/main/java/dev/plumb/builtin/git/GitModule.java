@@ -284,6 +284,6 @@ public final class GitModule
 
   @Override
   public String reversal() {
-    return "An undo returns a checkout to its former commit, unless that would overwrite local changes. It leaves a new clone and a bare repository. A prune leaves what it made.";
+    return "An undo returns a checkout to its former commit, unless that would overwrite local changes, and restores the files that `force` has discarded. It leaves a new clone and a bare repository. A prune leaves what it made.";
   }
 }

@@ -6,6 +6,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,6 +37,8 @@ sealed interface GitState {
    * @param wanted empty if the task does not update
    * @param differences what else an update changes, such as the branch
    * @param branch empty if it is on none, or if that is not known
+   * @param edited the modified files, for an undo
+   * @param foreign whether git works in it although it belongs to another user
    */
   record Checkout(
       String commit,
@@ -45,7 +48,9 @@ sealed interface GitState {
       Optional<Wanted> wanted,
       String gitDirectory,
       List<Change> differences,
-      String branch)
+      String branch,
+      @Canonical.Omitted List<String> edited,
+      @Canonical.Omitted boolean foreign)
       implements GitState {
 
     Checkout(
@@ -56,7 +61,17 @@ sealed interface GitState {
         Optional<Wanted> wanted,
         String gitDirectory,
         List<Change> differences) {
-      this(commit, url, modified, unpublished, wanted, gitDirectory, differences, "");
+      this(
+          commit,
+          url,
+          modified,
+          unpublished,
+          wanted,
+          gitDirectory,
+          differences,
+          "",
+          List.of(),
+          false);
     }
   }
 
@@ -96,11 +111,14 @@ sealed interface GitState {
     }
     Map<String, String> local = new LinkedHashMap<>();
     Map<String, String> refs = new LinkedHashMap<>();
+    List<String> edited = new ArrayList<>();
     for (String line : answer.out().lines().toList()) {
       String[] words = line.split("\t", 2);
       if (words.length == 2) {
         // The branch that HEAD stands for comes first.
         refs.putIfAbsent(words[0].startsWith("ref: ") ? "branch" : words[1], words[0]);
+      } else if (line.startsWith("edited ")) {
+        edited.add(line.substring("edited ".length()));
       } else {
         String[] fact = line.split(" ", 2);
         local.put(fact[0], fact.length == 2 ? fact[1] : "");
@@ -120,7 +138,9 @@ sealed interface GitState {
                 wanted,
                 local.getOrDefault("directory", ""),
                 differences(spec, local, refs, wanted),
-                local.getOrDefault("on", ""))
+                local.getOrDefault("on", ""),
+                edited,
+                local.containsKey("foreign"))
             : new Missing(wanted));
   }
 

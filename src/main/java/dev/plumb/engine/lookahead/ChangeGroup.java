@@ -12,6 +12,7 @@ import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.SavingStep;
 import dev.plumb.module.internal.UnknownSource;
 import dev.plumb.project.playbook.Block;
 import dev.plumb.project.playbook.ExecutionOptions;
@@ -253,7 +254,7 @@ public final class ChangeGroup {
       if (step instanceof Step.Write write) {
         bytes += write.content().size();
       }
-      if (step.splitsRequest() || rules.needsOwnRequest(call, step)) {
+      if (step.splitsRequest() || SavingStep.isMarked(step) || rules.needsOwnRequest(call, step)) {
         return false;
       }
     }

@@ -50,8 +50,19 @@ public record StepResults(
     return step instanceof Exec.Lost(String why) && why.contains(Exec.Lost.RELAY);
   }
 
-  /** Explains the failed step. Markers that were written do not count as steps of the task. */
+  /**
+   * Explains the failed step. Markers that were written do not count as steps of the task. The
+   * bookkeeping fails only to prevent a change, and prints its reason.
+   */
   public Diagnostic failure() {
+    for (Map.Entry<Step, List<Exec>> each : ofFrame.entrySet()) {
+      if (ended.equals(each.getValue())
+          && ended.getLast() instanceof Exec.Exited exited
+          && !exited.succeeded()
+          && !exited.err().isBlank()) {
+        return Diagnostic.error("Change not made", redaction.apply(exited.err().strip()));
+      }
+    }
     return own().isEmpty()
         ? StepFailure.explain(steps.all(), ended, redaction)
         : StepFailure.explain(steps.own(), own(), redaction);

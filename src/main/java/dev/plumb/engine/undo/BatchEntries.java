@@ -21,7 +21,6 @@ import dev.plumb.restore.UndoScope;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +38,7 @@ final class BatchEntries {
   /** Whether earlier batches have given an undo something to restore. */
   private final boolean hasState;
 
-  private final Set<String> paths = new LinkedHashSet<>();
+  private final SavedPaths paths;
 
   BatchEntries(
       PendingLog log,
@@ -48,7 +47,9 @@ final class BatchEntries {
       Redaction redaction,
       LastingChanges lasting,
       RepeatedSteps repetitions,
-      boolean hasState) {
+      boolean hasState,
+      SavedPaths paths) {
+    this.paths = paths;
     this.repetitions = repetitions;
     this.hasState = hasState;
     this.log = log;
@@ -56,11 +57,6 @@ final class BatchEntries {
     this.applied = applied;
     this.redaction = redaction;
     this.lasting = lasting;
-  }
-
-  /** Returns the paths that the host must save, each after its flags for save-before.sh. */
-  Set<String> paths() {
-    return paths;
   }
 
   /** Returns whether an undo must know of the call. */
@@ -99,9 +95,7 @@ final class BatchEntries {
         UndoLog.RECORD, applied.linesOfUndo(recorded, host, found.filter(_ -> scope.complete())));
     boolean secret = mayHaveSecret(recorded, scope);
     boolean onlyWrites = steps.own().stream().allMatch(Step.Write.class::isInstance);
-    scope
-        .paths()
-        .forEach(use -> paths.add((secret ? "s" : "") + flags(use, onlyWrites) + use.path()));
+    paths.add(call, scope, steps, secret, !handlers.isEmpty());
     addOrigins(recorded, scope, steps, onlyWrites);
     for (UndoScope.Transition change : scope.things()) {
       if (!runsAgain || !change.before().kind().equals(UndoScope.REPEATED)) {
@@ -124,7 +118,6 @@ final class BatchEntries {
   private static UndoScope scope(ModuleCall<?, ?> call, Optional<ProbedCall<?, ?>> found) {
     return found
         .map(ProbedCall::undoScope)
-        .filter(each -> each.paths().size() <= UndoRecorder.MAX_ENTRIES)
         // An undo would ask another daemon.
         .filter(each ->
             !call.module().name().startsWith("docker_")
@@ -289,16 +282,5 @@ final class BatchEntries {
                       && call.spec() instanceof MakesOnlyCopy))
           .forEach(use -> log.add(UndoLog.WRITTEN, "", UndoLog.NEW_KEY, use.path().value()));
     }
-  }
-
-  /** Returns what save-before.sh must save of a path. A write keeps the extended attributes. */
-  private static String flags(PathUse use, boolean onlyWrites) {
-    return (onlyWrites ? "" : "x")
-        + switch (use.access()) {
-          case REMOVES -> "ct";
-          case LINK -> use.permissions().isEmpty() ? "c" : "cf";
-          case DIRECTORY, ADJUSTS -> use.tree() ? "ft" : "f";
-          default -> use.tree() ? "cft" : "cf";
-        };
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.engine.undo;
 
 import dev.plumb.restore.FileState;
 import dev.plumb.restore.FormerFile;
+import dev.plumb.restore.UndoScope;
 import dev.plumb.value.RemotePath;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -158,14 +159,15 @@ final class PathHistory {
                 + switch (why) {
                   case "size" ->
                       ", which exceeded the limit of "
-                          + UndoRecorder.MAX_MEBIBYTES
-                          + " MiB for a run";
+                          + (UndoSpace.MAX_BYTES >> 20)
+                          + " MiB for the removals of a run";
                   case "entries" ->
                       ", which has more than "
-                          + UndoRecorder.MAX_ENTRIES
+                          + UndoScope.MAX_ENTRIES
                           + " entries, or control characters in a name";
-                  case "space" -> ", of which no copy could be written";
-                  default -> ", which could not be read safely";
+                  case "space" -> ", for whose copy the disk had no room";
+                  default ->
+                      ", which could not be read safely, or has control characters in its name";
                 }));
   }
 }

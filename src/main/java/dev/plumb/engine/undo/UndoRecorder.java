@@ -11,7 +11,6 @@ import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepResults;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -48,16 +47,9 @@ import java.util.stream.Stream;
 
 /** Writes the {@link UndoLog}s of a run, in the requests that make its changes. Thread-safe. */
 public final class UndoRecorder {
-  static final int MAX_MEBIBYTES = 100;
-  static final int MAX_ENTRIES = 1000;
-
-  private static final ShellScript BEFORE =
-      ShellScript.of(UndoRecorder.class, "save-before.sh")
-          .with("MAX_BYTES", Integer.toString(MAX_MEBIBYTES << 20))
-          .with("MAX_ENTRIES", Integer.toString(MAX_ENTRIES + 1));
   private static final ShellScript AFTER =
       ShellScript.of(UndoRecorder.class, "save-after.sh")
-          .with("MAX_ENTRIES", Integer.toString(MAX_ENTRIES + 1));
+          .with("MAX_ENTRIES", Integer.toString(UndoScope.MAX_ENTRIES + 1));
   private static final ShellScript REQUIRE =
       ShellScript.of(UndoRecorder.class, "require-copies.sh");
   private static final ShellScript END = ShellScript.of(UndoRecorder.class, "end-log.sh");
@@ -74,6 +66,7 @@ public final class UndoRecorder {
   private final DriftTracker applied;
   private final Redaction redaction;
   private final int keep;
+  private final boolean isSafe;
   private final boolean isWholeRun;
   private final Map<String, Value> variables;
   private final Map<DriftTracker.Owner, PendingLog> logs = new ConcurrentHashMap<>();
@@ -86,6 +79,7 @@ public final class UndoRecorder {
 
   /**
    * @param keep the number of runs that a host keeps; 0 removes none
+   * @param isSafe whether an apply stops before it replaces what a service needs, without a copy
    * @param order empty unless other processes do a part of the run; else it sorts the saved states
    *     of the parts
    * @param variables those of the command line
@@ -94,6 +88,7 @@ public final class UndoRecorder {
       DriftTracker applied,
       Redaction redaction,
       int keep,
+      boolean isSafe,
       Instant began,
       Optional<Instant> order,
       Map<String, Value> variables) {
@@ -102,6 +97,7 @@ public final class UndoRecorder {
     this.applied = applied;
     this.redaction = redaction;
     this.keep = keep;
+    this.isSafe = isSafe;
     // An undo continues the log of the one that it finishes.
     this.sequence = new AtomicLong(order.orElse(began).toEpochMilli() * 1000);
   }
@@ -223,9 +219,10 @@ public final class UndoRecorder {
             new DriftTracker.Owner(first.session(), first.call().runAs()), PendingLog::new);
     synchronized (log) {
       Runnable rollback = log.rollback();
+      SavedPaths paths = new SavedPaths(batch, isSafe && isOf(SavedRun.APPLY));
       BatchEntries entries =
           new BatchEntries(
-              log, host, applied, redaction, lasting, repetitions(host), hasState(host));
+              log, host, applied, redaction, lasting, repetitions(host), hasState(host), paths);
       String number = Long.toString(sequence.incrementAndGet());
       log.add(UndoLog.BATCH, number);
       boolean matters = entries.add(first, found, handlers, batch.steps());
@@ -238,7 +235,7 @@ public final class UndoRecorder {
       try {
         StepResults results =
             matters || !holding.isEmpty()
-                ? send(log, host, first, batch, whole, number, entries.paths(), warn)
+                ? send(log, host, first, whole, number, paths, warn)
                 : applied.send(first, batch, frame, warn);
         log.images.sent(holding);
         return results;
@@ -254,10 +251,9 @@ public final class UndoRecorder {
       PendingLog log,
       HostName host,
       DriftTracker.Call first,
-      Batch batch,
       Batch.Frame frame,
       String number,
-      Set<String> paths,
+      SavedPaths paths,
       Consumer<Diagnostic> warn) {
     SavedRun saved = run();
     boolean hasState =
@@ -265,34 +261,26 @@ public final class UndoRecorder {
             || !log.left.values().stream()
                 .allMatch(thing -> thing.kind().equals(UndoScope.REPEATED));
     log.hasState |= hasState;
-    // The name in place of $0 keeps the paths of hidden tasks out of -vv.
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "/bin/sh",
-                "-c",
-                BEFORE.text(),
-                "save the former state",
-                saved.directory(log.owner.session()),
-                Integer.toString(saved.undoes().isEmpty() ? keep : 0),
-                number,
-                hasState ? "state" : "empty"));
-    words.addAll(paths);
     log.hasPaths |= !paths.isEmpty();
-    Step before =
-        new Step.Run(
-            Command.of(words)
-                .withInput(Bytes.utf8(saved.header() + "\n" + saved.details() + "\n" + text(log))));
-    List<Step> after =
-        paths.isEmpty()
-            ? List.of()
-            : List.of(new Step.Run(AFTER.command(saved.directory(log.owner.session()))));
+    String directory = saved.directory(log.owner.session());
+    List<String> arguments =
+        List.of(
+            directory,
+            Integer.toString(saved.undoes().isEmpty() ? keep : 0),
+            number,
+            hasState ? "state" : "empty");
     List<Step> saving =
-        first.call().spec() instanceof RestoreModule.Spec removal && removal.needsCopy()
-            ? List.of(before, new Step.Run(REQUIRE.command(saved.directory(log.owner.session()))))
-            : List.of(before);
+        new ArrayList<>(
+            paths.steps(
+                arguments, Bytes.utf8(saved.header() + "\n" + saved.details() + "\n" + text(log))));
+    if (first.call().spec() instanceof RestoreModule.Spec removal && removal.needsCopy()) {
+      saving.add(new Step.Run(REQUIRE.command(directory)));
+    }
+    List<Step> after =
+        paths.isEmpty() ? List.of() : List.of(new Step.Run(AFTER.command(directory)));
     StepResults results =
-        applied.send(first, batch, frame.around(new Batch.Frame(saving, after)), warn);
+        applied.send(
+            first, paths.batch(arguments), frame.around(new Batch.Frame(saving, after)), warn);
     // The host may lack these lines, and a repeated one does no harm.
     if (!results.isLost()) {
       log.lines.clear();

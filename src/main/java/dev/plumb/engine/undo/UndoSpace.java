@@ -6,8 +6,8 @@ import dev.plumb.state.Probe;
 /** How much a run can save on a host. */
 public final class UndoSpace {
 
-  /** For one run and one user. */
-  public static final long MAX_BYTES = (long) UndoRecorder.MAX_MEBIBYTES << 20;
+  /** Of the files that one run removes as one user. For replaced ones, the free space decides. */
+  public static final long MAX_BYTES = 100 << 20;
 
   /** The free bytes; the limit if the host does not report them. */
   public static final Probe<Long> FREE =

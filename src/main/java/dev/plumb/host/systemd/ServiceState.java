@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  *
  * @param exists whether systemd has such a unit
  * @param active systemd's word: {@code active}, {@code failed}
+ * @param enabled also true for a unit that cannot be enabled, such as a static one
  * @param needsReload whether the unit's own file changed since systemd read it
  * @param changedSinceStart the file that changed after the unit was started
  * @param files the content of the managed files
@@ -42,6 +44,10 @@ public record ServiceState(
           // systemd caches the state of a unit file, while is-enabled reads the links.
           + "systemctl is-enabled -- \"$1\" 2>/dev/null | sed 's/^/UnitFileState=/'\n"
           + "exec systemctl show --property=LoadState,ActiveState,UnitFileState,NeedDaemonReload -- \"$1\"";
+
+  /** After {@code systemctl enable}, a unit in one of these states has the same state. */
+  private static final Set<String> NEEDS_NO_ENABLING =
+      Set.of("enabled", "alias", "static", "indirect", "generated");
 
   public ServiceState {
     files = Map.copyOf(files);
@@ -85,7 +91,7 @@ public record ServiceState(
     return new ServiceState(
         !"not-found".equals(properties.get("LoadState")),
         properties.getOrDefault("ActiveState", "unknown"),
-        "enabled".equals(properties.get("UnitFileState")),
+        NEEDS_NO_ENABLING.contains(properties.getOrDefault("UnitFileState", "")),
         "yes".equals(properties.get("NeedDaemonReload")),
         Optional.empty(),
         Map.of());

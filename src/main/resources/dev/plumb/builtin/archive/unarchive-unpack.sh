@@ -9,6 +9,7 @@
 # include remote/place.sh
 # include remote/merge.sh
 # include remote/untar.sh
+# include restore/save-replaced.sh
 # include unarchive-functions.sh
 met() {
   directory=${1#/proc/self/fd/4/}
@@ -102,7 +103,7 @@ done <../modes >../locked
 set +f
 IFS=$space
 exec 4<.
-cd -P /proc/self/fd/6 || exit
+cd -P /proc/self/fd/6 && save_replaced || exit
 ( umask 077; make_state "$state_dir" && true >"$moving" ) || exit
 sync -- "$moving" 2>/dev/null
 merge /proc/self/fd/4/

@@ -20,6 +20,13 @@ old_submodules() {
     case $newest in *"$("$git" -C "$dest/$path" rev-parse HEAD)"*) ;; *) echo old-submodules ;; esac
   done
 }
+# Prints the files that force would discard. A quotation mark stands for what an undo cannot save.
+edited_files() {
+  "$git" -C "$dest" status --porcelain -z --no-renames --untracked-files=no ${PLUMB_TRACK:+--ignore-submodules} |
+    tr '\t\r\n\0' '"""\n' | while IFS= read -r entry; do
+      if [ -d "$dest/${entry#???}" ]; then echo 'edited "'; else printf 'edited %s\n' "${entry#???}"; fi
+    done
+}
 command -v "$git" >/dev/null || { echo no-git; exit 0; }
 note=$dest/.git/NOTE
 [ ! -f "$dest/.git" ] || note=$("$git" -C "$dest" rev-parse --absolute-git-dir)/NOTE || exit 2
@@ -42,7 +49,8 @@ elif exists "$dest/.git"; then
   if [ "$commit" ]; then
     changed_files=$("$git" -C "$dest" status --porcelain --untracked-files=no ${PLUMB_TRACK:+--ignore-submodules}) || exit 2
     # Only the step can distinguish the files that it wrote from the work of others.
-    [ -z "$changed_files" ] || [ "$own" ] || echo modified
+    [ -z "$changed_files" ] || [ "$own" ] || { echo modified; edited_files; }
+    [ -O "$dest" ] && [ -O "$dest/.git" ] || echo foreign
     # shellcheck disable=SC2086 # split on purpose
     unpublished=$("$git" -C "$dest" rev-list -n 1 HEAD --not --remotes --tags --glob=refs/plumb/ $own) || exit 2
     [ -z "$unpublished" ] || echo unpublished

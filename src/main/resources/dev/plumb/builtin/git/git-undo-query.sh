@@ -1,9 +1,6 @@
 # title: git status, compared with the former commit
-# usage: DIRECTORY COMMIT BRANCH GIT
 # Prints the present commit, its branch, and some of the local files that COMMIT would overwrite.
-# include remote/enter.sh
-dest=$1 commit=$2 git=$4
-visit "$dest"
+# include git-undo-arguments.sh
 [ -e .git ] || no "$dest is no checkout"
 git_dir=$("$git" rev-parse --absolute-git-dir) || exit
 [ ! -s "$git_dir/NOTE" ] || no "the checkout in $dest has not finished; apply the former version"
@@ -18,4 +15,4 @@ differing() { "$git" diff-tree -r -z --name-only --no-renames "$@" HEAD "$commit
     "$git" status --porcelain -z --no-renames --untracked-files=no | tr '\0' '\n' | cut -c 4-
     differing --diff-filter=A | while IFS= read -r file; do [ ! -f "./$file" ] || printf '%s\n' "$file"; done
   } | sort -u
-} | sort | uniq -d | head -n 10
+} | sort | uniq -d | grep -vxF -e "$(printf '%s\n' / "$@")" | head -n 10

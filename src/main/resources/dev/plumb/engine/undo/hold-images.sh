@@ -1,6 +1,7 @@
 # title: keep the former images
 # Tags the image of each running container as plumb-held:CONTAINER. With PLUMB_RELEASES it removes these tags, and
-# the image of a container that has lost it since becomes plumb-former:CONTAINER. The status is always 0.
+# the image of a container that has lost it since becomes plumb-former:CONTAINER, unless it has another name.
+# The status is always 0.
 # shellcheck disable=SC2086 # lists of IDs and names
 exec >/dev/null 2>&1
 set -f
@@ -16,7 +17,9 @@ needless=$(printf '%s\n' "$tags" | while read -r kind name image; do
     plumb-held)
       case $now in *"/$name $image "*) ;; *)
         docker rmi "plumb-former:$name" >&2
-        docker tag "$image" "plumb-former:$name" || continue ;;
+        # docker refuses to remove an image with two names by its ID.
+        docker image inspect --format '{{range .RepoTags}}{{println .}}{{end}}' "$image" | grep -qvE '^(plumb-(held|former):|$)' ||
+          docker tag "$image" "plumb-former:$name" || continue ;;
       esac
       echo "$kind:$name" ;;
     # Containers that are named after their release would fill the disk.

@@ -6,13 +6,23 @@
 # include restore/describe.sh
 newline='
 '
-present='' files=
+present='' files='' count=0
+
+# Describes the gathered paths. The lists stay short, for the limit on arguments.
+flush() {
+  IFS=$newline
+  [ -z "$present" ] || stat -c "P %n${newline}S %f %u %g" -- $present
+  [ -z "$files" ] || sha256sum -- $files
+  unset IFS
+  present='' files='' count=0
+} 2>/dev/null
 
 add() {
   if [ -L "$1" ]; then say "P $1"; target "$1"
   elif [ ! -e "$1" ]; then say "P $1" M; return
   elif [ -f "$1" ]; then case $how in *c*) files=$files$1$newline ;; esac; fi
-  present=$present$1$newline
+  present=$present$1$newline count=$((count + 1))
+  [ $count -lt 500 ] || flush
 }
 
 set -f
@@ -29,12 +39,7 @@ while IFS= read -r line; do
   unset IFS
   if [ $# -ge MAX_ENTRIES ]; then say "P $path" '! entries'; else for each; do add "$each"; done; fi
 done <"$log_dir/pending" 2>/dev/null
-IFS=$newline
-# shellcheck disable=SC2086 # split on purpose
-{
-  [ -z "$present" ] || stat -c "P %n${newline}S %f %u %g" -- $present
-  [ -z "$files" ] || sha256sum -- $files
-} 2>/dev/null
+flush
 say E
 true >"$log_dir/pending"
 exit 0

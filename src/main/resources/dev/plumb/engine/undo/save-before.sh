@@ -1,11 +1,19 @@
 # title: save the former state
 # shellcheck disable=SC2170 # plumb puts a number in place of MAX_BYTES
 # usage: RUN.PROJECT.HOST RUNS_TO_KEEP BATCH state|empty [FLAGS/PATH...] <HEADER, OWNER AND LINES
-# Flags: c content, t everything below, f also the target of a link, x extended attributes, s secret.
+# Without input, it saves further paths of the batch.
+# Flags: s secret, c content, f also the target of a link, x extended attributes, r the change only removes,
+#   l the change renames another file into place, v the directory is vacant, t everything below; and those of needed.sh.
 # UndoLog describes the output. The file "pending" passes the paths, without links, to save-after.sh.
+# include needed.sh
 # include undo-directory.sh
 # include restore/describe.sh
 # include restore/copy-access-list.sh
+# include room.sh
+
+# These statuses pass through the subshells.
+give_up() { chmod +t "$log_dir"; exit 3; }
+unsaved() { status=$?; [ $status != 3 ] && [ $status != 4 ] || exit $status; say '! access'; }
 
 # note PATH
 note() {
@@ -14,16 +22,34 @@ note() {
   printf '%s\n' "$how$1" >>"$log_dir/pending" || give_up
 }
 
-# Copies the open file, with its owner and extended attributes, within the limit of the run.
+# copy SIZE PATH: keeps the open file, with its owner and extended attributes.
 copy() {
-  used=0 copies=0
-  [ ! -s "$log_dir/size" ] || read -r used copies <"$log_dir/size"
+  used=0 copies=0 removed=0
+  [ ! -s "$log_dir/size" ] || read -r used copies removed <"$log_dir/size"
+  case $how in
+    # A removal is often meant to free the disk.
+    *r*) removed=$((${removed:-0} + $1)); [ $removed -le MAX_BYTES ] || { say '! size'; return; } ;;
+    *) has_room "$1" || { lacks_space "$2"; return; } ;;
+  esac
   used=$((used + $1)) copies=$((copies + 1))
-  [ $used -le MAX_BYTES ] || { say '! size'; return; }
+  target=$log_dir/$batch.$copies
   # The file is not truncated: if it lost its numbers, the next copy would replace an earlier one.
-  set -- /proc/self/fd/3 "$log_dir/$batch.$copies"
-  echo "$used $copies" 1<>"$log_dir/size" && { cp -L --preserve=all -- "$@" 3<&3 || { cp -Lp -- "$@" && copy_access_list "$@"; } 3<&3; } && say "C ${2##*/}" && return
-  rm -f -- "$2"
+  echo "$used $copies ${removed:-0}" 1<>"$log_dir/size" && { linked "$1" || copied; } && say "C ${target##*/}" && return
+  rm -f -- "$target"
+  lacks_space "$2"
+}
+copied() {
+  set -- /proc/self/fd/3 "$target"
+  cp -L --preserve=all -- "$@" 3<&3 || { cp -Lp -- "$@" && copy_access_list "$@"; } 3<&3
+}
+# linked SIZE: a program that has the file open can still write to a link, so small files are copied.
+linked() {
+  case $how in *l*) [ "$1" -gt MAX_BYTES ] && [ -O "$entry" ] && mine ;; *) false ;; esac &&
+    [ "$(stat -c %h -- "$entry")" = 1 ] && ln -- "$entry" "$target"
+}
+# A service can name the file through a link, as the task does.
+lacks_space() {
+  if is_needed "$how" "$1" || is_needed "$how" "/${argument#*/}"; then exit 4; fi
   say '! space'
 }
 
@@ -39,20 +65,21 @@ existing() (
   if [ -f "$entry" ] && { [ -z "${how##*c*}" ] || [ -u "$entry" ] || [ -g "$entry" ] || [ "$capabilities" ]; }; then
     opened
     state=$(stat -L -c '%s %f %u %g' /proc/self/fd/3 3<&3) || exit
-    copy "${state%% *}"
+    copy "${state%% *}" "$1"
   fi
   say "S ${state#* }"
 )
 
 # below DIRECTORY
 below() {
+  case $how in *v*) say T; return ;; esac
   entries=$(find "$1" -mindepth 1 '(' -name '*[[:cntrl:]]*' -prune -exec echo '?' ';' -o -print ')' | sed -n 'p; MAX_ENTRIES{s/.*/?/p;q;}')
   case $newline$entries in *"$newline?"*) say '! entries'; return ;; esac
   say T
   [ -z "$entries" ] || printf '%s\n' "$entries" | while IFS= read -r each; do
     how=${how%t}
-    existing "$each" || say '! access'
-  done
+    existing "$each" || unsaved
+  done || exit
 }
 
 # save PATH: resolves the existing part of the path as a change does, and notes the missing directories.
@@ -73,7 +100,7 @@ save() {
   done
   set -- "$parent/$rest"
   if [ ! -e "$1" ] && [ ! -L "$1" ]; then note "$1"; say M T; return; fi
-  existing "$1" || say '! access'
+  existing "$1" || unsaved
   if [ -L "$1" ]; then
     # A link that cannot be followed here is not followed by the change either.
     case $how in *f*) followed=$(enter "$1" yes && printf %s "${work_dir%/}/$entry_name") || return 0; save "${followed%/}" ;; esac
@@ -101,23 +128,25 @@ trim() {
   done
 }
 
-newline='
-'
-batch=$3
-IFS= read -r header
-IFS= read -r owner
-if [ ! -s "$log_dir/run" ] || { [ "$4" = state ] && [ -s "$log_dir/empty" ]; }; then
-  printf %s "${4#state}" >"$log_dir/empty"
-  trim "$2" "$4" "$d"/undo/*."${1#*.}"
-  # A log without its header is not listed. One with a header has its owner too.
-  [ -s "$log_dir/run" ] || { printf '%s\n' "$owner" >"$log_dir/owner" && printf '%s\n' "$header" >"$log_dir/run"; } || { rm -f "$log_dir/run"; give_up; }
+batch=$3 keep=$2 runs=${1#*.}
+if IFS= read -r header && IFS= read -r owner; then
+  if [ ! -s "$log_dir/run" ] || { [ "$4" = state ] && [ -s "$log_dir/empty" ]; }; then
+    printf %s "${4#state}" >"$log_dir/empty"
+    trim "$keep" "$4" "$d"/undo/*."$runs"
+    # A log without its header is not listed. One with a header has its owner too.
+    [ -s "$log_dir/run" ] || { printf '%s\n' "$owner" >"$log_dir/owner" && printf '%s\n' "$header" >"$log_dir/run"; } || { rm -f "$log_dir/run"; give_up; }
+  fi
+  cat && true >"$log_dir/pending" || give_up
+else
+  [ -s "$log_dir/run" ] || give_up
+  batch=$batch-$$
 fi
-cat && true >"$log_dir/pending" || give_up
 shift 4
 for argument; do
   how=${argument%%/*}
   save "/${argument#*/}" || say "P $(printf %s "/${argument#*/}" | tr '[:cntrl:]' '?')" '! access'
-done 2>/dev/null
+done
 cd "$log_dir" && set -- "$batch".* && [ -e "$1" ] && { sha256sum -- "$@" || give_up; }
 say E
+arguments=
 exit 0
