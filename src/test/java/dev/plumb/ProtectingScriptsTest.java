@@ -35,7 +35,7 @@ class ProtectingScriptsTest {
   /** The beginnings of the scripts that protect a host, a secret or a quorum. */
   private static final Pattern PROTECTING =
       Pattern.compile(
-          "engine/(?!predict/|task/)|host/lockout/|module/outage/|remote/|restore/|reversal/"
+          "engine/(?!predict/|task/)|host/lockout/|module/outage/|remote/|restore/|protect/|prune/"
               + "|transport/shell/lock|builtin/(firewall/|docker/undo/|cluster/etcd/(round|tls/certificate)-)");
 
   @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DynamicTest;
  * A file with tests of the scripts for hosts, written as a session of Bash.
  *
  * <pre>
- * runs engine/undo: gone-sources    these scripts become commands, and each must run
+ * runs protect/undo: gone-sources    these scripts become commands, and each must run
  * $ touch empty                     precedes each case
  * == names an empty file            begins a case
  * $ gone-sources empty; false       a command

@@ -53,6 +53,8 @@ public enum ProblemKind {
   LITERAL_REFERENCE("Reference is written as text"),
   /** A task that Ansible's module runs in place of the built-in one. */
   RUN_BY_ORIGINAL("Task needs Ansible's module"),
+  /** A daemon whose former files were restored in its own task. */
+  DAEMON_RESTORED("Daemon failed with its new files"),
   JINJA_EXPRESSION("Jinja2 expression");
 
   /** Begins the last part of a detail, which translates syntax of Jinja2. */

@@ -1,56 +1,37 @@
 package dev.plumb.engine;
 
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.prepare.BalancerOrder;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.prepare.TaskKind;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Task;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
-/** The hosts that the delegated tasks of one batch have taken out of a balancer. */
+/**
+ * The hosts that the delegated tasks of one batch may have taken out of a balancer. Any delegated
+ * step may do that, and the first one after a host's own changes may return it.
+ */
 public final class Draining {
 
-  private static final String BALANCER = "haproxy|balancer|\\blb\\b|\\bpool\\b|rotation";
+  /** The last delegated step before the changes of each host. */
+  private final Map<HostRun, TaskInstance> out = new HashMap<>();
 
-  /** A task is known by a command of HAProxy, by its module's state, or by its name. */
-  private enum Step {
-    LEAVE(
-        "disable server |set server .* state (drain|maint)",
-        "disabled|drain",
-        "disable|drain|take.* out|remove .*from"),
-    RETURN(
-        "enable server |set server .* state ready",
-        "enabled",
-        "(re-?)?enable|undrain|(put|add).* back|return|rejoin");
+  /** Those that have changed since they were last judged. */
+  private final Set<HostRun> changed = new HashSet<>();
 
-    private final String command;
-    private final String state;
-    private final String verb;
-
-    Step(String command, String state, String verb) {
-      this.command = command;
-      this.state = state;
-      this.verb = verb;
-    }
-
-    boolean is(Task task) {
-      if (!isDelegated(task)) {
-        return false;
-      }
-      String name = task.name().toString();
-      return isOrderedBy(task)
-          || (!isModule(task) && has(name, BALANCER) && has(name, "\\b(" + verb + ")\\b"));
-    }
-
-    boolean isOrderedBy(Task task) {
-      return has(task.args().toString(), isModule(task) ? "state\\W+(" + state + ")" : command);
-    }
-  }
-
-  private final Set<HostRun> out = new HashSet<>();
+  private final Map<HostRun, Set<TaskInstance>> reached = new HashMap<>();
 
   /** Whether the last order that a balancer has given itself took servers out. */
   private boolean isClosed;
@@ -58,69 +39,105 @@ public final class Draining {
   /** Notes that some hosts have had a task. */
   void after(TaskInstance instance, List<HostRun> hosts) {
     Task task = instance.task();
-    if (!isDelegated(task)
-        && (task.has(ModuleTrait.TAKES_COMMAND_LINE) || isModule(task))
-        && hosts.stream().anyMatch(host -> host.latest() != Status.SKIPPED)) {
-      isClosed = Step.LEAVE.isOrderedBy(task) || (isClosed && !Step.RETURN.isOrderedBy(task));
-    }
-    if (Step.RETURN.is(instance.task())) {
-      hosts.forEach(out::remove);
-    } else if (Step.LEAVE.is(instance.task())) {
-      // A module that changes nothing has found the host outside already; a command does not know.
-      boolean isCommand = instance.task().has(ModuleTrait.TAKES_COMMAND_LINE);
+    if (!mayReachBalancer(instance)) {
+      if (hosts.stream().anyMatch(host -> host.latest() != Status.SKIPPED)) {
+        isClosed = BalancerOrder.LEAVE.is(task) || (isClosed && !BalancerOrder.RETURN.is(task));
+      }
       hosts.stream()
-          .filter(host -> !host.isFailed())
-          .filter(
-              host -> host.latest() == Status.CHANGED || (isCommand && host.latest() == Status.OK))
-          .forEach(out::add);
+          .filter(host -> host.latest() == Status.CHANGED && out.containsKey(host))
+          .forEach(changed::add);
+      return;
+    }
+    for (HostRun host : hosts) {
+      reached.computeIfAbsent(host, _ -> new HashSet<>()).add(instance);
+      // A module that changes nothing has found the host outside already; a command does not know.
+      boolean hasActed =
+          host.latest() == Status.CHANGED
+              || (host.latest() == Status.OK && task.has(ModuleTrait.TAKES_COMMAND_LINE));
+      if (BalancerOrder.RETURN.is(task)) {
+        out.remove(host);
+      } else if (hasActed && !host.isFailed() && !isDeclared(out.get(host))) {
+        out.put(host, instance);
+      }
     }
   }
 
-  /** Returns whether the play has left servers out of a balancer. */
+  /** Returns whether the play has left servers out of HAProxy. */
   public boolean hasClosed() {
-    return isClosed || out.stream().anyMatch(host -> !host.isFailed());
+    return isClosed
+        || out.entrySet().stream()
+            .anyMatch(each ->
+                !each.getKey().isFailed() && BalancerOrder.LEAVE.is(each.getValue().task()));
   }
 
-  /** Returns those of some hosts that are out, and forgets them. */
-  public List<HostRun> take(List<HostRun> hosts) {
-    return hosts.stream().filter(out::remove).toList();
+  /**
+   * Returns the hosts that a task may be about to return. One that has a restart ahead is not ready
+   * for a verdict.
+   *
+   * @param later the tasks of the play after it
+   */
+  List<HostRun> returnedBy(
+      TaskInstance instance,
+      Stream<HostRun> hosts,
+      Iterable<TaskInstance> later,
+      List<TaskInstance> handlers) {
+    if (changed.isEmpty() || !mayReachBalancer(instance)) {
+      return List.of();
+    }
+    List<HostRun> ready =
+        hosts
+            .filter(host -> changed.contains(host) && !host.isFailed())
+            .filter(host ->
+                Stream.concat(
+                        StreamSupport.stream(later.spliterator(), false)
+                            .filter(each -> !each.isHandler()),
+                        handlers.stream().filter(host.handlers()::isNotified))
+                    .flatMap(TaskInstance::withIncluded)
+                    .noneMatch(each -> mayRestart(each, host)))
+            .toList();
+    ready.forEach(changed::remove);
+    return ready;
   }
 
-  /** Returns the hosts that a task is about to return. */
-  List<HostRun> returnedBy(TaskInstance instance, List<HostRun> hosts) {
-    return out.isEmpty() || !Step.RETURN.is(instance.task())
-        ? List.of()
-        : hosts.stream().filter(host -> out.contains(host) && !host.isFailed()).toList();
+  private static boolean mayRestart(TaskInstance instance, HostRun host) {
+    return !isDelegated(instance.task())
+        && (!instance.task().notifies().isEmpty()
+            || host.prepared().ahead(instance, Set.of()).items().stream()
+                .anyMatch(item ->
+                    item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                        && TaskKind.of(call) == TaskKind.REPEATABLE));
   }
 
-  /** Returns the tasks that return a host, among those of a play. */
-  public static List<TaskInstance> returns(List<TaskInstance> tasks) {
-    return tasks.stream()
-        .dropWhile(each -> !Step.LEAVE.is(each.task()))
-        .filter(each -> Step.RETURN.is(each.task()))
+  /** Returns the delegated steps among some that a host has missed since it was taken out. */
+  public List<TaskInstance> missed(HostRun host, List<TaskInstance> steps) {
+    return steps.stream()
+        .filter(each -> out.containsKey(host) && mayReachBalancer(each))
+        .filter(each -> !reached.getOrDefault(host, Set.of()).contains(each))
         .toList();
   }
 
-  /** Returns whether a host is in its final state before some tasks. */
-  static boolean leaveHostAlone(List<TaskInstance> tasks) {
-    return tasks.stream()
-        .map(TaskInstance::task)
-        .allMatch(task ->
-            isDelegated(task)
-                || task.has(ModuleTrait.ASKS_USER)
-                || task.has(ModuleTrait.CONTROLS_PLAY)
-                || task.has(ModuleTrait.PRINTS_MESSAGE));
+  /** Returns whether a host may have been taken out, and forgets it. */
+  public boolean forget(HostRun host) {
+    return out.remove(host) != null;
   }
 
-  private static boolean isModule(Task task) {
-    return task.module().equals("haproxy") || task.module().endsWith(".haproxy");
+  /** Returns whether a step may run for an undone host, although the run has not reached it. */
+  public static boolean isDeclared(@Nullable TaskInstance step) {
+    return step != null && TaskKind.declared(step).equals(Optional.of(TaskKind.REPEATABLE));
+  }
+
+  /** A task that runs once for all hosts takes none of them out. */
+  private static boolean mayReachBalancer(TaskInstance instance) {
+    Task task = instance.task();
+    return isDelegated(task)
+        && (!instance.runsOnce() || isDeclared(instance))
+        && Stream.of(
+                ModuleTrait.PRINTS_MESSAGE, ModuleTrait.SETS_VARIABLES, ModuleTrait.CONTROLS_PLAY)
+            .noneMatch(task::has)
+        && TaskKind.declared(instance).filter(kind -> kind != TaskKind.REPEATABLE).isEmpty();
   }
 
   private static boolean isDelegated(Task task) {
     return task.inherited().options().delegateTo().isPresent();
-  }
-
-  private static boolean has(String text, String pattern) {
-    return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).matcher(text).find();
   }
 }

@@ -50,14 +50,14 @@ public final class Engine implements RunExecutor {
   private final Clock clock;
   private final Redaction redaction;
   private final BiFunction<String, Place, String> decryption;
-  private final Function<EngineRun, RunFollower> followers;
+  private final Consumer<EngineRun> features;
   private final Interruption interruption = new Interruption();
 
   /**
    * @param factNames whether a variable's name is that of a fact
    * @param events receives all events, from one thread at a time
    * @param redaction knows what must not be shown already, such as what was encrypted
-   * @param followers returns what follows a check or an apply
+   * @param features attaches those of a new run
    */
   public Engine(
       ModuleRegistry modules,
@@ -68,8 +68,8 @@ public final class Engine implements RunExecutor {
       Clock clock,
       Redaction redaction,
       BiFunction<String, Place, String> decryption,
-      Function<EngineRun, RunFollower> followers) {
-    this.followers = followers;
+      Consumer<EngineRun> features) {
+    this.features = features;
     this.redaction = redaction;
     this.decryption = decryption;
     this.modules = modules;
@@ -218,20 +218,23 @@ public final class Engine implements RunExecutor {
     Preparer preparer = parts.preparer(vars, modules, templates, files);
     TaskContext context = parts.tasks(vars, templates, preparer, factsModule(), connector, events);
     RunHosts hosts = new RunHosts();
-    return new EngineRun(
-        this,
-        playbooks,
-        inventory,
-        vars,
-        new PlayTargets(
-            inventory, vars, templates, clock, preparer, context.sessions(), options, hosts),
-        clock,
-        parts.began(),
-        parts.plays(context, hosts, inventory),
-        modules,
-        options,
-        hooks.health(),
-        hooks.follower().orElse(followers));
+    EngineRun run =
+        new EngineRun(
+            this,
+            playbooks,
+            inventory,
+            vars,
+            new PlayTargets(
+                inventory, vars, templates, clock, preparer, context.sessions(), options, hosts),
+            clock,
+            parts.began(),
+            parts.plays(context, hosts, inventory),
+            modules,
+            options,
+            hooks);
+    features.accept(run);
+    hooks.setup().accept(run);
+    return run;
   }
 
   private TaskModule<?, ?> factsModule() {
@@ -249,5 +252,9 @@ public final class Engine implements RunExecutor {
   @Override
   public void interrupt() {
     interruption.request();
+  }
+
+  Redaction redaction() {
+    return redaction;
   }
 }

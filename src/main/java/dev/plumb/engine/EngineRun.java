@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.HealthAfterUndo;
@@ -14,7 +15,6 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.RootCauses;
 import dev.plumb.engine.task.TaskContext;
-import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.project.inventory.LiveInventory;
@@ -22,9 +22,11 @@ import dev.plumb.project.playbook.Become;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.Rollout;
+import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.Digits;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,8 +42,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One run of the engine: resolves hosts, renders ahead, runs the plays, and summarizes. */
@@ -49,7 +51,7 @@ public final class EngineRun {
 
   private final Engine engine;
   private final List<Playbook> playbooks;
-  private final List<Playbook> health;
+  private final RunHooks hooks;
   private final LiveInventory inventory;
   private final RunVars vars;
   private final PlayTargets targets;
@@ -59,15 +61,13 @@ public final class EngineRun {
   private final TaskContext context;
   private final RunOptions options;
   private final ModuleRegistry modules;
-  private final Function<EngineRun, RunFollower> followers;
-  private final OutageCheck outages;
+  private final List<Feature> features = new CopyOnWriteArrayList<>();
   private final List<PlayRun> plays = new ArrayList<>();
   private final NavigableMap<HostName, List<String>> undone = new TreeMap<>();
   private final Map<HostName, HealthAfterUndo> healthAfterUndo = new HashMap<>();
   private final Map<HostName, NotUndone> notUndone = new TreeMap<>();
   private final List<HostName> stopped = new ArrayList<>();
   private final List<HostName> notAttempted = new ArrayList<>();
-  private final LoginCheck logins;
 
   EngineRun(
       Engine engine,
@@ -80,13 +80,12 @@ public final class EngineRun {
       PlayContext shared,
       ModuleRegistry modules,
       RunOptions options,
-      List<Playbook> health,
-      Function<EngineRun, RunFollower> followers) {
+      RunHooks hooks) {
     this.engine = engine;
-    this.health = health;
+    this.hooks = hooks;
     this.options = options;
     this.modules = modules;
-    this.followers = followers;
+
     this.playbooks = playbooks;
     this.inventory = inventory;
     this.vars = vars;
@@ -95,12 +94,16 @@ public final class EngineRun {
     this.began = began;
     this.shared = shared;
     this.context = shared.tasks();
-    this.outages =
-        new OutageCheck(
-            shared,
-            options.records().isGuarded() || context.mode().repair().isPresent(),
-            options.records().settle());
-    this.logins = new LoginCheck(context);
+  }
+
+  /** Adds a feature, before the first task. */
+  public void attach(Feature feature) {
+    features.add(feature);
+    context.guards().add(feature);
+  }
+
+  public <F> F feature(Class<F> type) {
+    return context.feature(type);
   }
 
   /** Prepares a stage of this run, with its inventory, its connections and its interruption. */
@@ -118,7 +121,7 @@ public final class EngineRun {
    * @throws BadInputException with them and everything else that is wrong, if there is an error
    */
   public Event.RunEnded run(List<Diagnostic> found) {
-    return run(found, Set.of(), followers.apply(this));
+    return run(found, Set.of());
   }
 
   /** Fails if the hosts of a play have turned out to be unknown. */
@@ -140,8 +143,7 @@ public final class EngineRun {
   /**
    * @param ignoredMarkers those of pending handlers that the run passes over
    */
-  public Event.RunEnded run(
-      List<Diagnostic> found, Set<String> ignoredMarkers, RunFollower follower) {
+  public Event.RunEnded run(List<Diagnostic> found, Set<String> ignoredMarkers) {
     List<PlayTargets.PlayTarget> resolved = resolve(found, false);
     shared.hosts().all().forEach(host -> host.handlers().ignoreMarkers(ignoredMarkers));
     List<Diagnostic> early =
@@ -150,39 +152,34 @@ public final class EngineRun {
             : preRender(
                 resolved, found, (host, task, moment) -> host.prepared().prepare(task, moment));
     plays.addAll(plays(resolved));
-    follower.beforePlays(plays);
+    features.forEach(each -> each.beforePlays(plays));
 
-    return report(
-        () -> {
-          early.stream()
-              .filter(ProblemKind.CERTAIN_FAILURE::matches)
-              .forEach(context.events()::warn);
-          Stream.of(inventory.warnings(), found, targets.warnings())
-              .flatMap(Collection::stream)
-              .forEach(context.events()::warn);
-          boolean isComplete = follower.admit(plays) && runPlaysOrEnd(follower);
-          follower.afterPlays(plays);
-          context.validations().finish(context, shared.hosts(), this::hasStopped);
-          follower.afterValidators();
-          if (isComplete
-              && context.applied().findsLeftovers()
-              && !context.interruption().isRequested()) {
-            follower.afterWholeRun();
-          }
-        },
-        follower::endOfLog);
+    return report(() -> {
+      early.stream().filter(ProblemKind.CERTAIN_FAILURE::matches).forEach(context.events()::warn);
+      Stream.of(inventory.warnings(), found, targets.warnings())
+          .flatMap(Collection::stream)
+          .forEach(context.events()::warn);
+      features.forEach(each -> each.begin(plays));
+      boolean isComplete = features.stream().allMatch(each -> each.admit(plays)) && runPlaysOrEnd();
+      features.forEach(each -> each.afterPlays(plays));
+      if (isComplete
+          && context.applied().findsLeftovers()
+          && !context.interruption().isRequested()) {
+        features.reversed().forEach(Feature::afterWholeRun);
+      }
+    });
   }
 
-  private boolean runPlaysOrEnd(RunFollower follower) {
+  private boolean runPlaysOrEnd() {
     try {
-      return runPlays(follower);
+      return runPlays();
     } catch (BadInputException e) {
       throw new BadInputException(e.diagnostics().stream().map(ProblemKind::duringRun).toList());
     }
   }
 
   /** Returns whether the run has reached its end. */
-  private boolean runPlays(RunFollower follower) {
+  private boolean runPlays() {
     if (context.preparer().looksAhead()) {
       plays.forEach(PlayRun::probeMarkers);
     }
@@ -200,16 +197,20 @@ public final class EngineRun {
             .set(upcoming, host.equals(play.hosts().getFirst()), play.hosts().size() == 1);
       }
       boolean moreBatches = i + 1 < plays.size() && plays.get(i + 1).target().equals(play.target());
-      List<PlayRun> following = plays.subList(i + 1, plays.size());
-      play.run(
-          moreBatches,
-          batch -> follower.afterRollingBatch(batch, play, following),
-          hosts -> follower.beforeReturn(hosts, play, following));
+      play.run(moreBatches, this::judge);
       if (vars.cachesFacts() && !context.interruption().isRequested()) {
         context.facts().gatherUnused(play.hosts(), play.target().play());
       }
+      features.forEach(each -> each.playEnded(play));
       boolean halts =
-          follower.afterBatch(plays.subList(0, i + 1), plays.subList(i + 1, plays.size()));
+          judge(
+              new HostBatch(
+                  HostBatch.Point.END_OF_PLAY,
+                  play,
+                  play.hosts(),
+                  play.hosts(),
+                  play.target(),
+                  moreBatches));
       if (halts) {
         play.stopIfFailed(moreBatches);
       }
@@ -246,9 +247,16 @@ public final class EngineRun {
     return true;
   }
 
+  private boolean judge(HostBatch batch) {
+    boolean halts = false;
+    for (Feature each : features) {
+      halts |= each.judge(batch);
+    }
+    return halts;
+  }
+
   /** Does work between the first and the last event of the run. */
-  public Event.RunEnded report(
-      Runnable work, Function<Set<HostName>, Optional<UndoRecorder.End>> logs) {
+  public Event.RunEnded report(Runnable work) {
     context
         .events()
         .publish(
@@ -256,10 +264,15 @@ public final class EngineRun {
     try {
       work.run();
     } finally {
-      context.applied().save(context.executor(), context.undo().end(logs));
+      Map<DriftTracker.Owner, List<Step>> last = new HashMap<>();
+      for (Feature each : features) {
+        each.lastSteps()
+            .forEach((owner, steps) ->
+                last.computeIfAbsent(owner, _ -> new ArrayList<>()).addAll(steps));
+      }
+      context.applied().save(context.executor(), last);
       context.applied().unwritten().forEach(context.events()::warn);
-      logins.confirm(shared.hosts().all());
-      logins.confirmDelegates(shared.hosts().all());
+      features.forEach(Feature::close);
       context.sessions().closeAll();
     }
     if (vars.cachesFacts()) {
@@ -281,7 +294,7 @@ public final class EngineRun {
             notAttempted,
             undone,
             List.copyOf(notUndone.values()),
-            outages.outages(),
+            features.stream().flatMap(each -> each.outages().stream()).toList(),
             healthAfterUndo);
     context.events().publish(ended);
     return ended;
@@ -381,8 +394,24 @@ public final class EngineRun {
     return options;
   }
 
-  public OutageCheck outages() {
-    return outages;
+  public RunHooks hooks() {
+    return hooks;
+  }
+
+  public Instant began() {
+    return began;
+  }
+
+  /** Returns the secrets of the run. */
+  public Redaction redaction() {
+    return engine.redaction();
+  }
+
+  /** Returns whether it is a check that becomes a saved plan. */
+  public boolean makesPlan() {
+    return context.mode().check()
+        && hooks.inputs().needsAllFiles()
+        && hooks.confinement().isEmpty();
   }
 
   /** Notes for the summary that the changes of a host were taken back, except for some. */
@@ -402,17 +431,8 @@ public final class EngineRun {
     notUndone.put(host.host(), host.maskedBy(shared().tasks().events()::masked));
   }
 
-  public LoginCheck logins() {
-    return logins;
-  }
-
   public LiveInventory inventory() {
     return inventory;
-  }
-
-  /** Returns the project's health playbook, if it has one. */
-  public List<Playbook> health() {
-    return health;
   }
 
   /** Gives each host of the playbooks, and of one more play, the connection of its last play. */
@@ -431,7 +451,7 @@ public final class EngineRun {
       names(target.hosts())
           .forEach(name -> last.put(targets.adopt(name, target.play()), target.play()));
     }
-    last.forEach((host, play) -> host.begin(play, context.sessions()));
+    last.forEach((host, play) -> host.begin(play, context));
     return last;
   }
 

@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Decides which hosts of one batch run what: each task on all hosts before the next one, then the
@@ -41,7 +43,8 @@ public final class PlayRun {
   private final BatchFailures failures;
   private final RollingRun rolling;
   private final Draining draining = new Draining();
-  private Consumer<List<HostRun>> beforeReturn = _ -> {};
+  private Consumer<HostBatch> judge = _ -> {};
+  private boolean hasSuccessor;
 
   /** Has the hosts of the innermost batch. */
   private TaskRunner runner;
@@ -121,13 +124,12 @@ public final class PlayRun {
 
   /**
    * @param moreBatches whether the play continues with other hosts
-   * @param between can fail the hosts of a batch of a block, before the next batch begins
-   * @param beforeReturn can fail hosts that only have to return to their balancer
+   * @param judge can fail hosts before they return to their balancer, and before the next batch of
+   *     a block
    */
-  void run(
-      boolean moreBatches, Consumer<RollingBatch> between, Consumer<List<HostRun>> beforeReturn) {
-    this.beforeReturn = beforeReturn;
-    rolling.judgeWith(between);
+  void run(boolean moreBatches, Consumer<HostBatch> judge) {
+    this.judge = judge;
+    this.hasSuccessor = moreBatches;
     run(play.name(), moreBatches);
   }
 
@@ -138,7 +140,7 @@ public final class PlayRun {
         .publish(
             new Event.PlayStarted(title, play.place(), hosts.stream().map(HostRun::name).toList()));
     for (HostRun host : hosts) {
-      host.begin(play, context.sessions());
+      host.begin(play, context);
       if (context.preparer().looksAhead()) {
         context.facts().prefetch(host.vars(), play);
       }
@@ -147,7 +149,7 @@ public final class PlayRun {
     if (play.rollout().free()) {
       runFree();
     } else {
-      runAll(instances, new Pass(hosts, false, true));
+      runAll(instances, new Pass(hosts, false, true, List.of()));
     }
 
     boolean force = play.rollout().forceHandlers() || shared.forceHandlers();
@@ -157,7 +159,8 @@ public final class PlayRun {
           host ->
               force ? !host.isUnreachable() && !host.hasEndedPlay() : host.isActive() && !isStopped,
           Optional.empty(),
-          true);
+          true,
+          List.of());
     }
     if (!isStopped) {
       runner.forEach(hosts(HostRun::isActive), handlers::warnOfLostMarkers);
@@ -177,8 +180,22 @@ public final class PlayRun {
    *
    * @param ofHandlers whether a host has only those that are notified
    * @param endsPlay whether no task of the play follows the list
+   * @param later the tasks that follow it
    */
-  private record Pass(List<HostRun> hosts, boolean ofHandlers, boolean endsPlay) {
+  private record Pass(
+      List<HostRun> hosts, boolean ofHandlers, boolean endsPlay, Iterable<TaskInstance> later) {
+
+    /** Returns the pass of what comes before an index of the list. */
+    Pass within(List<HostRun> some, boolean isLast, List<TaskInstance> tasks, int next) {
+      return new Pass(
+          some,
+          ofHandlers,
+          isLast,
+          () ->
+              Stream.concat(
+                      tasks.stream().skip(next), StreamSupport.stream(later.spliterator(), false))
+                  .iterator());
+    }
 
     /** Returns the index in the list from which the play has only messages and flushes left. */
     int endOfWork(List<TaskInstance> tasks) {
@@ -217,19 +234,13 @@ public final class PlayRun {
       if (part != null && part.includes().stream().noneMatch(isReadAgain)) {
         next += part.tasks().size();
         begun.addAll(part.includes());
-        roll(part, new Pass(pass.hosts(), pass.ofHandlers(), next >= endOfWork), begun);
+        roll(part, pass.within(pass.hosts(), next >= endOfWork, tasks, next), begun);
         continue;
       }
 
       TaskInstance instance = tasks.get(next++);
       List<HostRun> among = pass.ofHandlers() ? notified(instance, pass.hosts()) : pass.hosts();
-      List<HostRun> returning = draining.returnedBy(instance, among);
-      if (!returning.isEmpty()
-          && pass.endsPlay()
-          && (pass.ofHandlers() || Draining.leaveHostAlone(tasks.subList(next, tasks.size())))) {
-        beforeReturn.accept(
-            returning.stream().filter(host -> runs(instance, host) && isFinished(host)).toList());
-      }
+      judgeBeforeReturn(instance, among, pass.within(among, false, tasks, next).later());
       among.forEach(host -> host.reach(instance, handlers.all()));
       List<HostRun> on = among.stream().filter(host -> runs(instance, host)).toList();
       var includes = instance.task().location().includes();
@@ -249,14 +260,29 @@ public final class PlayRun {
           outdated
               .map(include -> runner.readAgain(include, instance, on))
               .orElseGet(() -> runner.run(instance, on)),
-          next >= endOfWork);
+          next >= endOfWork,
+          pass.within(on, false, tasks, next).later());
       draining.after(instance, on);
     }
   }
 
-  /** A batch of a block is judged by itself. */
-  private boolean isFinished(HostRun host) {
-    return host.batch().isEmpty() && handlers.all().stream().noneMatch(host.handlers()::isNotified);
+  private void judgeBeforeReturn(
+      TaskInstance instance, List<HostRun> among, Iterable<TaskInstance> later) {
+    List<HostRun> returning =
+        draining.returnedBy(
+            instance, among.stream().filter(host -> runs(instance, host)), later, handlers.all());
+    if (!returning.isEmpty()) {
+      RollingRun.Position at =
+          rolling.position().orElse(new RollingRun.Position(target, hasSuccessor));
+      judge.accept(
+          new HostBatch(
+              HostBatch.Point.BEFORE_RETURN,
+              this,
+              returning,
+              returning,
+              at.series(),
+              at.hasSuccessor()));
+    }
   }
 
   private void roll(RollingPart part, Pass pass, Set<EarlyRead<?>> begun) {
@@ -275,10 +301,13 @@ public final class PlayRun {
           runner = new TaskRunner(target, batch, handlers, shared);
           runAll(
               part.tasks(),
-              new Pass(batch, pass.ofHandlers(), pass.endsPlay()),
+              new Pass(batch, pass.ofHandlers(), pass.endsPlay(), pass.later()),
               new HashSet<>(begun));
           runner = outer;
-        });
+        },
+        (batch, finished) ->
+            judge.accept(
+                new HostBatch(HostBatch.Point.END_OF_BLOCK, this, batch, finished, part, true)));
     if (!pass.ofHandlers()) {
       pass.hosts().stream()
           .filter(host -> !entered.contains(host))
@@ -287,7 +316,11 @@ public final class PlayRun {
   }
 
   /** Does what a task asks of the play. */
-  private void follow(TaskInstance instance, TaskRunner.Requests requests, boolean endsPlay) {
+  private void follow(
+      TaskInstance instance,
+      TaskRunner.Requests requests,
+      boolean endsPlay,
+      Iterable<TaskInstance> later) {
     Map<HostRun, List<TaskInstance>> included =
         instance.isHandler() ? Map.of() : TaskInclusion.byHost(requests.inclusions());
     included.forEach((host, tasks) -> host.upcoming().enter(instance, tasks));
@@ -298,12 +331,12 @@ public final class PlayRun {
       left--;
       runAll(
           inclusion.included().instances(),
-          new Pass(inclusion.hosts(), false, endsPlay && left == 0));
+          new Pass(inclusion.hosts(), false, endsPlay && left == 0, later));
       // The next item of a loop may include the same use of a role again.
       inclusion.hosts().forEach(host -> host.leaveInclude(instance));
     }
     included.keySet().forEach(host -> host.upcoming().leave());
-    requests.actions().forEach((action, on) -> control(action, on, instance, endsPlay));
+    requests.actions().forEach((action, on) -> control(action, on, instance, endsPlay, later));
     isStopped |= failures.stopPlay(List.of(instance));
   }
 
@@ -316,7 +349,7 @@ public final class PlayRun {
 
   /** Runs each host at its own pace, up to each task that needs all hosts. */
   private void runFree() {
-    int endOfWork = new Pass(hosts, false, true).endOfWork(instances);
+    int endOfWork = new Pass(hosts, false, true, List.of()).endOfWork(instances);
     int from = 0;
     while (from < instances.size()) {
       int to = from;
@@ -338,7 +371,9 @@ public final class PlayRun {
       while (from < instances.size() && continuesTogether(instances.get(from))) {
         from++;
       }
-      runAll(instances.subList(to, from), new Pass(hosts, false, from >= endOfWork));
+      runAll(
+          instances.subList(to, from),
+          new Pass(hosts, false, from >= endOfWork, instances.subList(from, instances.size())));
     }
   }
 
@@ -365,7 +400,10 @@ public final class PlayRun {
    * @param endsPlay whether no task follows
    */
   private void runHandlers(
-      Predicate<HostRun> selected, Optional<TaskInstance> flush, boolean endsPlay) {
+      Predicate<HostRun> selected,
+      Optional<TaskInstance> flush,
+      boolean endsPlay,
+      Iterable<TaskInstance> later) {
     if (handlers.all().isEmpty()) {
       return;
     }
@@ -377,7 +415,7 @@ public final class PlayRun {
         .anyMatch(host -> handlers.all().stream().anyMatch(host.handlers()::isNotified))) {
       List<HostRun> on = hosts(reached);
       on.forEach(host -> host.beginHandlers(place, isForcing));
-      runAll(handlers.all(), new Pass(on, true, endsPlay));
+      runAll(handlers.all(), new Pass(on, true, endsPlay, later));
       on.forEach(HostRun::endHandlers);
     }
     runner.forEach(hosts(reached), handlers::removeMarkers);
@@ -397,12 +435,19 @@ public final class PlayRun {
   }
 
   private void control(
-      PlayAction action, List<HostRun> on, TaskInstance instance, boolean endsPlay) {
+      PlayAction action,
+      List<HostRun> on,
+      TaskInstance instance,
+      boolean endsPlay,
+      Iterable<TaskInstance> later) {
     switch (action) {
       case FLUSH_HANDLERS -> {
         if (!instance.isHandler()) {
           runHandlers(
-              host -> on.contains(host) && runs(instance, host), Optional.of(instance), endsPlay);
+              host -> on.contains(host) && runs(instance, host),
+              Optional.of(instance),
+              endsPlay,
+              later);
           // After a failed handler, a host has missed the others.
           on.forEach(host -> host.reach(instance, handlers.all()));
         }
@@ -439,10 +484,8 @@ public final class PlayRun {
   }
 
   private void resetConnection(HostRun host) {
-    boolean hasMoved = host.followLogin(context.sessions(), play);
-    if (context.mode().isSafe()
-        && !hasMoved
-        && host.login().newLogin().isLost(context.sessions(), host.session(), play)) {
+    boolean hasMoved = host.followLogin(context, play);
+    if (!hasMoved && context.guards().stream().anyMatch(each -> each.needsConnection(host, play))) {
       // A later task may open the way again. Otherwise the undo needs this connection.
       host.session().renewShells();
     } else {

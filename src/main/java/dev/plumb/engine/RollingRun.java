@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -35,7 +36,10 @@ final class RollingRun {
   /** The hosts whose batch has not begun, because an earlier one has failed. */
   private final Set<HostRun> halted = new HashSet<>();
 
-  private Consumer<RollingBatch> judge = _ -> {};
+  private Optional<Position> position = Optional.empty();
+
+  /** Where a running batch stands among those of its play or block. */
+  record Position(Object series, boolean hasSuccessor) {}
 
   /**
    * @param toleratesFailures whether the play permits the failed tasks so far
@@ -49,9 +53,9 @@ final class RollingRun {
     this.toleratesFailures = toleratesFailures;
   }
 
-  /** Sets what can fail the hosts of a batch before the next one begins. */
-  void judgeWith(Consumer<RollingBatch> between) {
-    judge = between;
+  /** Returns that of the innermost block of which a batch is running. */
+  Optional<Position> position() {
+    return position;
   }
 
   /** Returns the part that begins with a task, unless a batch of it is running. */
@@ -74,16 +78,24 @@ final class RollingRun {
   /**
    * @param endsPlay whether no task of the play follows the part
    * @param tasks runs the part on a batch
+   * @param judge gets a batch with its finished hosts, and can fail them before the next one begins
    */
-  void run(RollingPart part, List<HostRun> hosts, boolean endsPlay, Consumer<List<HostRun>> tasks) {
+  void run(
+      RollingPart part,
+      List<HostRun> hosts,
+      boolean endsPlay,
+      Consumer<List<HostRun>> tasks,
+      BiConsumer<List<HostRun>, List<HostRun>> judge) {
     List<Block.Position> place = part.place();
     List<HostRun> working = hosts.stream().filter(host -> !host.hasLeft(place)).toList();
     List<HostRun> waiting = hosts;
-    boolean hasChanged = false;
+    Optional<Position> outer = position;
     for (List<HostRun> batch : batches(part, hosts)) {
       int changes = changes(batch);
-      runBatch(part, batch, tasks);
       waiting = waiting.subList(batch.size(), waiting.size());
+      position = Optional.of(new Position(part, !waiting.isEmpty()));
+      runBatch(part, batch, tasks);
+      position = outer;
       if (waiting.isEmpty() || context.interruption().isRequested()) {
         continue;
       }
@@ -91,8 +103,7 @@ final class RollingRun {
       List<HostRun> failedByTask = failed(working, place);
       List<HostRun> failed = failedByTask;
       if (changes(batch) > changes && !batch.stream().allMatch(HostRun::isFailed)) {
-        judge.accept(new RollingBatch(play, batch, finished(batch, endsPlay), !hasChanged));
-        hasChanged = true;
+        judge.accept(batch, finished(batch, endsPlay));
         failed = failed(working, place);
       }
       boolean isTolerated = failed.equals(failedByTask) && toleratesFailures.getAsBoolean();

@@ -14,7 +14,6 @@ import dev.plumb.project.playbook.Playbook;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -26,7 +25,7 @@ import java.util.function.Predicate;
  *     differ
  * @param owner decides which pending handlers are the run's; if it is empty, all are
  * @param memory empty if the run sends no questions of the last one ahead
- * @param follower replaces that of the engine
+ * @param setup gets the run once it has its features
  * @param confinement empty unless the run is a test on twins
  * @param repair empty unless an apply is limited to drift
  * @param health what asks the hosts whether they work, before and after a run that changes them
@@ -43,7 +42,7 @@ public record RunHooks(
     List<RunTrace> traces,
     CallObserver calls,
     Optional<QuestionMemory> memory,
-    Optional<Function<EngineRun, RunFollower>> follower,
+    Consumer<EngineRun> setup,
     Optional<Confinement> confinement,
     List<Playbook> health,
     Optional<KeptValues> kept) {
@@ -64,7 +63,7 @@ public record RunHooks(
     List<RunTrace> traces = List.of();
     CallObserver calls = CallObserver.NONE;
     Optional<QuestionMemory> memory = Optional.empty();
-    Optional<Function<EngineRun, RunFollower>> follower = Optional.empty();
+    Consumer<EngineRun> setup = _ -> {};
     Optional<Confinement> confinement = Optional.empty();
     List<Playbook> health = List.of();
     Optional<KeptValues> kept = Optional.empty();
@@ -81,7 +80,7 @@ public record RunHooks(
           traces,
           calls,
           memory,
-          follower,
+          setup,
           confinement,
           health,
           kept);
@@ -100,7 +99,7 @@ public record RunHooks(
     copy.traces = traces;
     copy.calls = calls;
     copy.memory = memory;
-    copy.follower = follower;
+    copy.setup = setup;
     copy.confinement = confinement;
     copy.health = health;
     copy.kept = kept;
@@ -128,8 +127,8 @@ public record RunHooks(
     return with(copy -> copy.owner = Optional.of(other));
   }
 
-  public RunHooks followedBy(Function<EngineRun, RunFollower> other) {
-    return with(copy -> copy.follower = Optional.of(other));
+  public RunHooks setUpBy(Consumer<EngineRun> other) {
+    return with(copy -> copy.setup = other);
   }
 
   public RunHooks repairing(DriftRepair other) {

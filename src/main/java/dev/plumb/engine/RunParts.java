@@ -4,20 +4,12 @@ import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.files.LocalFiles;
-import dev.plumb.engine.guard.Journal;
-import dev.plumb.engine.guard.LoginProtection;
-import dev.plumb.engine.guard.Postponement;
-import dev.plumb.engine.guard.Repair;
-import dev.plumb.engine.guard.SavedPlan;
-import dev.plumb.engine.guard.TwinsOnly;
-import dev.plumb.engine.guard.Validators;
 import dev.plumb.engine.handler.MarkerOwners;
 import dev.plumb.engine.hook.Confinement;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.prepare.TaskExpressions;
-import dev.plumb.engine.services.ServiceWatch;
 import dev.plumb.engine.session.Connector;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostLock;
@@ -25,15 +17,11 @@ import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
 import dev.plumb.engine.task.EventPublisher;
 import dev.plumb.engine.task.FactsGatherer;
-import dev.plumb.engine.task.Guard;
 import dev.plumb.engine.task.InventoryUpdater;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskMode;
-import dev.plumb.engine.task.Validations;
 import dev.plumb.engine.trace.Tracing;
-import dev.plumb.engine.undo.SavedRun;
-import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.language.template.Templates;
@@ -45,11 +33,10 @@ import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /** Makes the parts of one run from its options and hooks. */
@@ -61,28 +48,6 @@ record RunParts(
     Clock clock,
     Instant began) {
 
-  /** Returns the guards of the features that are on, in the order in which they are asked. */
-  private List<Guard> guards(HostSessions sessions, DriftTracker applied, ServiceWatch services) {
-    List<Guard> guards = new ArrayList<>();
-    hooks.confinement().map(TwinsOnly::new).ifPresent(guards::add);
-    if (options.records().safe() || makesPlan()) {
-      guards.add(new Postponement(services.dead()));
-    }
-    if (isSafeApply()) {
-      guards.add(new Validators());
-    }
-    hooks.repair().ifPresent(_ -> guards.add(new Repair(applied)));
-    if (hasPlan()) {
-      guards.add(new SavedPlan(hooks.guard()));
-    }
-    if (!isCheck()) {
-      guards.add(new LoginProtection(sessions));
-    }
-    // Last, because it records each action that it does not refuse.
-    hooks.journal().map(Journal::new).ifPresent(guards::add);
-    return guards;
-  }
-
   private boolean isCheck() {
     return options.mode() == RunOptions.Mode.CHECK;
   }
@@ -93,10 +58,6 @@ record RunParts(
 
   private boolean hasPlan() {
     return !hooks.guard().equals(PlanGuard.NONE);
-  }
-
-  private boolean makesPlan() {
-    return isCheck() && hooks.inputs().needsAllFiles() && hooks.confinement().isEmpty();
   }
 
   RunVars vars(
@@ -192,7 +153,7 @@ record RunParts(
     hooks
         .confinement()
         .ifPresent(test -> test.represented().forEach(host -> vars.host(host).factsDue(true)));
-    ServiceWatch services = services();
+
     return new TaskContext(
         new TaskMode(isCheck(), options.diff(), options.verbosity(), hooks.repair(), isSafeApply()),
         preparer,
@@ -203,14 +164,11 @@ record RunParts(
         executor,
         interruption,
         publisher,
-        guards(sessions, applied, services),
+        new CopyOnWriteArrayList<>(),
         hooks.guard(),
         hooks.confinement(),
         applied,
-        undo(applied),
-        new Validations(isCheck() && options.probes().validates()),
-        services,
-        new ConcurrentHashMap<>());
+        false);
   }
 
   private DriftTracker applied(int hosts) {
@@ -227,35 +185,6 @@ record RunParts(
         .part()
         .ifPresent(part -> applied.ownership().continueAfter(part.earlierPlays(), part.plays()));
     return applied;
-  }
-
-  private UndoRecorder undo(DriftTracker applied) {
-    RecordOptions records = options.records();
-    UndoRecorder undo =
-        new UndoRecorder(
-            applied,
-            redaction.withoutCredentials(),
-            records.keepUndo(),
-            records.safe(),
-            began,
-            records.part().map(RecordOptions.Part::order),
-            options.extraVars());
-    if (!isCheck() && hooks.repair().isEmpty() && (records.keepUndo() > 0 || records.isGuarded())) {
-      hooks.checkout().ifPresent(_ -> undo.start(() -> undo.describe(SavedRun.APPLY, "")));
-    }
-    return undo;
-  }
-
-  private ServiceWatch services() {
-    ServiceWatch services = new ServiceWatch();
-    if (!isCheck() && hooks.checkout().isPresent()) {
-      services.start(options.records().settle());
-    }
-    // A plan must not fail where its safe apply would continue.
-    if (makesPlan()) {
-      services.dead().start();
-    }
-    return services;
   }
 
   PlayContext plays(TaskContext context, RunHosts hosts, LiveInventory inventory) {

@@ -14,11 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A command that has only restarted or reloaded a program. An undo runs it again.
+ * A command that has only restarted a program, or that its author calls repeatable. An undo runs it
+ * again.
  *
  * @param task describes the task that has run it
+ * @param key identifies that task in other runs, if variables decide its command; else empty
  */
-public record RepeatedCommand(String task, Command command) {
+public record RepeatedCommand(String task, Command command, String key) {
 
   private static final String MODULE = "command";
 
@@ -32,7 +34,8 @@ public record RepeatedCommand(String task, Command command) {
             List.of(
                 Words.join(command.words()),
                 command.folder().orElse(""),
-                command.timeout().map(limit -> Long.toString(limit.toMillis())).orElse("")),
+                command.timeout().map(limit -> Long.toString(limit.toMillis())).orElse(""),
+                key),
             Thing.PRESENT,
             Words.join(
                 command.environment().entrySet().stream()
@@ -64,10 +67,16 @@ public record RepeatedCommand(String task, Command command) {
                   Bytes.EMPTY,
                   Optional.of(address.get(2))
                       .filter(text -> !text.isEmpty())
-                      .map(text -> Duration.ofMillis(Long.parseLong(text))))));
+                      .map(text -> Duration.ofMillis(Long.parseLong(text)))),
+              address.size() > 3 ? address.get(3) : ""));
     } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the item of an undo that runs it. */
+  public Restoration item() {
+    return new Restoration.OfThing(transition().after(), transition().before());
   }
 
   Probe<Restorer.Found> probe() {

@@ -100,6 +100,11 @@ public record Thing(
         || (!value.equals(PathThings.DIRECTORY) && ACCESS_FILE.matcher(file).matches());
   }
 
+  /** Returns whether a file lists who may log in or gain privileges. */
+  public static boolean grantsAccess(String file) {
+    return ACCESS_FILE.matcher(file).matches();
+  }
+
   public Thing with(String otherValue) {
     return with(otherValue, detail);
   }

@@ -22,6 +22,9 @@ public record UndoScope(List<PathUse> paths, List<Transition> things, boolean co
   /** The kind of things that an undo does last, because they read the restored files. */
   public static final String REPEATED = "restart of";
 
+  /** The detail of such a thing that no two hosts may do at the same time. */
+  public static final String ALONE = "alone";
+
   /**
    * The kind of things that an undo makes after the files, which they mount. It does not run a
    * handler again that has changed one, because that would repeat the change.

@@ -9,6 +9,8 @@ public final class Restarts {
 
   private static final String VERB =
       "(try-|force-|cond|phased-|daemon-)?(restart|reload|reload-or-restart)|graceful";
+  private static final Pattern RENEWAL =
+      Pattern.compile("(try-|force-)?(restart|reload|reload-or-restart)");
   private static final String WORDS = "( \\S+)*";
 
   /** Each begins with the name of its program. */
@@ -27,6 +29,9 @@ public final class Restarts {
               "(p?kill|killall|(docker|systemctl) kill) (-|-s |--signal[ =])(SIG)?(HUP|USR2)"
                   + WORDS,
               "touch (\\S*/)?tmp/restart\\.txt",
+              // These load a file in place of what a kernel or a daemon has.
+              "nft -f \\S+|sysctl( -q)? (-p( \\S+)?|--system)|ip6?tables-restore \\S+",
+              "docker[ -]compose( -\\S+ \\S+)* up( (-d|--detach|--wait|--remove-orphans|--force-recreate|--no-deps|[^-]\\S*))+",
               // The control script of any other program. A build tool's target can do anything.
               "(?!(echo|touch|rm|mkdir|cp|mv|[mr]ake|just|task|fab|npm|yarn|manage\\.py|\\S*deploy\\S*) )\\S+ ("
                   + VERB
@@ -40,6 +45,7 @@ public final class Restarts {
   private static final Pattern PROCESS_ID =
       Pattern.compile("(\\$\\(|`)(cat|pidof|pgrep) [\\w ./-]+[)`]");
   private static final Pattern DISCARDED_OUTPUT = Pattern.compile("[12&]?> ?(/dev/null|&[12])");
+  private static final Pattern RULES_AS_INPUT = Pattern.compile("(?<=tables-restore) ?< ?");
   private static final Pattern HIDDEN_WORK = Pattern.compile("[<>`]|\\$\\(");
 
   /** Limits the depth of the patterns' recursion. */
@@ -50,6 +56,7 @@ public final class Restarts {
   public static boolean isAllOf(String line) {
     String plain =
         DISCARDED_OUTPUT.matcher(PROCESS_ID.matcher(line).replaceAll("PID")).replaceAll("");
+    plain = RULES_AS_INPUT.matcher(plain).replaceAll(" ");
     if (plain.length() > MAX_LENGTH || HIDDEN_WORK.matcher(plain).find()) {
       return false;
     }
@@ -59,6 +66,11 @@ public final class Restarts {
             .filter(NEUTRAL.asMatchPredicate().negate())
             .toList();
     return !acting.isEmpty() && acting.stream().allMatch(RESTART.asMatchPredicate());
+  }
+
+  /** Returns whether a word asks a manager of services for a restart or a reload. */
+  public static boolean isVerb(String word) {
+    return RENEWAL.matcher(word).matches();
   }
 
   private static String fromProgram(SimpleCommand command) {

@@ -2,7 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.engine.leftover.KeepRule;
+import dev.plumb.prune.leftover.KeepRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

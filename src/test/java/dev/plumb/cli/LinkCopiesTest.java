@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.plumb.Needs;
 import dev.plumb.builtin.cluster.etcd.EtcdMemberModule;
-import dev.plumb.engine.validation.FutureHost;
+import dev.plumb.protect.validate.FutureHost;
 import dev.plumb.remote.ShellScript;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -20,6 +20,7 @@ class ReleaseUndoTest extends TeamFixture {
   private static final String GIT = "git: {repo: ~repo, dest: ~app, version: '${v}'}";
   private static final String FORCED = GIT.replace("repo:", "force: true, repo:");
   private static final String COPY = "copy: {dest: ~app/code, content: '${v}'}";
+  private static final String REPEATABLE = "vars: {plumb_kind: repeatable}";
   private static final String RESTART = "command: ~appctl restart";
 
   /** The host runs the release "good". Each restart adds the release that it loads to the log. */
@@ -202,7 +203,7 @@ class ReleaseUndoTest extends TeamFixture {
   @Test
   void runsTheHandlersAlthoughARestartFails() {
     declareWith(
-        "- {name: load, shell: cp ~app/code ~live}",
+        "- {name: load, shell: cp ~app/code ~live, vars: {plumb_kind: repeatable}}",
         "{" + COPY + ", notify: load}",
         "{" + RESTART + "}");
     plumb(0, "apply site.yml -e v=bad");
@@ -250,7 +251,7 @@ class ReleaseUndoTest extends TeamFixture {
   @Test
   void rebuildsWhatAHandlerDerivesFromARestoredFile() {
     declareWith(
-        "- {name: rebuild the map, command: cp ~app/code ~map}",
+        "- {name: rebuild the map, command: cp ~app/code ~map, vars: {plumb_kind: repeatable}}",
         "{" + COPY + ", notify: rebuild the map}",
         "meta: flush_handlers",
         "fail: {}");
@@ -277,11 +278,11 @@ class ReleaseUndoTest extends TeamFixture {
   private void declareDraining(String task, String healthy) {
     declareWith(
         """
-        - {name: leave, command: touch ~drained, listen: deploy}
+        - {name: leave, command: touch ~drained, listen: deploy, vars: {plumb_kind: repeatable}}
         - {name: load, command: ~appctl restart, listen: deploy}
         - {name: answers, command: grep -q %s ~app/code, listen: deploy}
         - {name: migrate, command: touch ~schema, listen: deploy}
-        - {name: join, command: rm ~drained, listen: deploy}
+        - {name: join, command: rm ~drained, listen: deploy, vars: {plumb_kind: repeatable}}
         - {name: other, command: touch ~other}
         """
             .formatted(healthy),
@@ -303,7 +304,8 @@ class ReleaseUndoTest extends TeamFixture {
   @Test
   void repeatsTheHandlerThatEndsWhatARepeatedOneBegins() {
     declareWith(
-        "- {name: drain, shell: echo out >>~log}\n- {name: resume, shell: echo in >>~log}",
+        "- {name: drain, shell: echo out >>~log, %s}\n- {name: resume, shell: echo in >>~log, %<s}"
+            .formatted(REPEATABLE),
         "{" + GIT + ", notify: [drain, resume]}",
         "meta: flush_handlers",
         "fail: {}");
@@ -339,10 +341,10 @@ class ReleaseUndoTest extends TeamFixture {
 
   private void declareDrainingTasks(String leave, String back, String test) {
     declare(
-        "{name: %s, shell: echo out >>~log, delegate_to: localhost}".formatted(leave),
+        "{%s, shell: echo out >>~log, delegate_to: localhost}".formatted(leave),
         "{" + COPY + "}",
         "{" + test + "}",
-        "{name: %s, shell: echo in >>~log, delegate_to: localhost}".formatted(back),
+        "{%s, shell: echo in >>~log, delegate_to: localhost}".formatted(back),
         "{name: announce, shell: echo announced >>~log, delegate_to: localhost}");
   }
 
@@ -357,10 +359,10 @@ class ReleaseUndoTest extends TeamFixture {
 
   private void releaseBehindBalancer(String test) {
     declare(
-        "{name: drain in haproxy, shell: echo out >>~log, delegate_to: localhost}",
+        "{shell: echo out >>~log, delegate_to: localhost, " + REPEATABLE + "}",
         "{copy: {dest: ~page, content: '${v}'}}",
         "{shell: '%s', changed_when: false}".formatted(test),
-        "{name: enable in haproxy, shell: echo in >>~log, delegate_to: localhost}");
+        "{shell: echo in >>~log, delegate_to: localhost, " + REPEATABLE + "}");
     plumb(0, "apply site.yml -e v=good");
     sh("rm ~log");
   }
@@ -377,7 +379,7 @@ class ReleaseUndoTest extends TeamFixture {
 
   @Test
   void leavesAnUndoneHostOutThatNothingShowsToWork() {
-    declareDrainingTasks("drain in haproxy", "enable in haproxy", "command: rm ~none");
+    declareDrainingTasks(REPEATABLE, REPEATABLE, "command: rm ~none");
 
     assertThat(failingRelease()).contains("out of a balancer");
 
@@ -393,10 +395,10 @@ class ReleaseUndoTest extends TeamFixture {
   void returnsNoHostThatTheRunHasNotTakenOut(String drain) {
     sh("touch ~log");
     declare(
-        "{name: drain in haproxy, %s, delegate_to: localhost}".formatted(drain),
+        "{%s, delegate_to: localhost, %s}".formatted(drain, REPEATABLE),
         "{" + COPY + "}",
         "fail: {}",
-        "{name: enable in haproxy, shell: echo in >>~log, delegate_to: localhost}");
+        "{shell: echo in >>~log, delegate_to: localhost, " + REPEATABLE + "}");
 
     assertThat(failingRelease()).doesNotContain("out of a balancer");
 
@@ -405,23 +407,23 @@ class ReleaseUndoTest extends TeamFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "check haproxy, enable in haproxy",
+    "drain in haproxy, enable in haproxy",
     "drain in haproxy, switch haproxy to the new release",
     "drain in haproxy, reload the balancer",
     "disable the alerts, enable the alerts",
     "remove the old release from the mirror, return the lock"
   })
-  void runsNoOtherTaskThatAnUndoneHostHasMissed(String first, String last) {
-    declareDrainingTasks(first, last, "fail: {}");
+  void runsNoUndeclaredTaskThatAnUndoneHostHasMissed(String first, String last) {
+    declareDrainingTasks("name: " + first, "name: " + last, "fail: {}");
 
-    assertThat(failingRelease()).doesNotContain("out of a balancer");
+    assertThat(failingRelease()).contains("Delegated task not run");
 
     assertThat(file("log")).hasContent("out");
   }
 
   @Test
   void namesAHostThatKeepsItsChangesAndStaysOutOfItsBalancer() {
-    declareDrainingTasks("drain in haproxy", "enable in haproxy", "command: rm ~none");
+    declareDrainingTasks(REPEATABLE, REPEATABLE, "command: rm ~none");
 
     assertThat(plumb(3, "apply site.yml --safe -e v=bad"))
         .contains("has taken one out of a balancer");

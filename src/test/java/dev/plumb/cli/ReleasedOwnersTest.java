@@ -32,6 +32,13 @@ class ReleasedOwnersTest extends ReleasedHost {
   @Test
   void undoesTheRunsWithTheirVariables() {
     Needs.root();
+    // An undo repeats an undeclared command only if it is a restart.
+    sh(
+        """
+        printf '#!/bin/sh\\necho $2 $(cat $0.conf) >>$0.starts' >%s/shop; chmod +x %<s/shop
+        sed -i 's/shell: .*/command: "${base} restart ${workers}"}/' site.yml
+        """
+            .formatted(BASE));
 
     plumb(6, "undo last -i blog.ini");
     plumb(0, "undo 20261231-133503-689 -i shop.ini");

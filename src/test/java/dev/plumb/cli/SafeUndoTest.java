@@ -249,7 +249,7 @@ class SafeUndoTest {
         .as(project::output)
         .isEqualTo(3);
 
-    assertThat(project.output()).contains("an undo cannot take back \"switch\" on lb");
+    assertThat(project.output()).contains("an undo cannot take back \"switch\" (copy) on lb");
     assertThat(project.file("settings")).hasContent("new");
   }
 
@@ -258,7 +258,7 @@ class SafeUndoTest {
     String commands =
         IntStream.range(0, 30)
             .mapToObj(number ->
-                "- {name: a long name of command %d, command: 'true'}\n".formatted(number))
+                "- {name: a long name of command %d, command: touch @other}\n".formatted(number))
             .collect(Collectors.joining());
 
     apply(commands + SETTINGS + FAILURE, "--undo-on-failure");
@@ -266,7 +266,7 @@ class SafeUndoTest {
     assertThat(project.output().replaceFirst("(?s).*\nlocalhost : [^\n]*\n", "").lines())
         .hasSizeBetween(1, 5)
         .allMatch(line -> line.length() < 220)
-        .anyMatch(line -> line.endsWith("and 28 more"));
+        .anyMatch(line -> line.endsWith("and 27 more"));
   }
 
   @ParameterizedTest

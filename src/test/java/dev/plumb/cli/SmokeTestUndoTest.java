@@ -59,7 +59,7 @@ class SmokeTestUndoTest extends TeamFixture {
                 - meta: flush_handlers
                 - block: [%s]
               handlers:
-                - {name: load, shell: 'cp ~settings ~live; echo $(cat ~live) >>~loads'}
+                - {name: load, shell: 'cp ~settings ~live; echo $(cat ~live) >>~loads', vars: {plumb_kind: repeatable}}
                 - {name: late, command: touch ~late}
             """
                 .formatted(
@@ -217,13 +217,13 @@ class SmokeTestUndoTest extends TeamFixture {
   }
 
   @Test
-  void reportsATestThatStillFailsAfterTheUndo() {
+  void keepsTheReleaseIfItsMigrationHasBrokenTheTest() {
     declareDeploy("{name: smoke, uri: {url: 'URL/schema'}}");
     deploy(0, "good");
 
-    assertThat(deploy(3, "bad")).contains("\"smoke\" still fails on one after the undo");
+    assertThat(deploy(3, "bad")).contains("\"smoke\" still fails on one", "an undo did not help");
 
-    assertThat(live()).hasContent("good");
+    assertThat(live()).hasContent("bad");
   }
 
   @Test

@@ -99,7 +99,7 @@ class UndoTest {
 
   @Test
   void needsPartialForACommand() {
-    run(0, "apply", CHANGES + "- {name: migrate, command: 'true'}");
+    run(0, "apply", CHANGES + "- {name: migrate, command: touch @schema}");
     undo(6);
     assertThat(project.output()).contains("\"migrate\" (command)", "--partial");
     assertThat(file("old")).hasContent("new");
@@ -122,7 +122,9 @@ class UndoTest {
     project.write(
         "roles/web/tasks/main.yml", at("- {copy: {dest: @old, content: new}, notify: reload}"));
     project.write(
-        "roles/web/handlers/main.yml", at("- {name: reload, shell: 'cat @old >>@${log}'}"));
+        "roles/web/handlers/main.yml",
+        at(
+            "- {name: reload, shell: 'cat @old >>@seen', when: log == 'seen', vars: {plumb_kind: repeatable}}"));
     run(0, "apply", "- set_fact: {log: seen, which: web}\n- include_role: {name: '${which}'}");
     undo(0);
     assertThat(file("seen")).hasContent("newold");
@@ -134,7 +136,8 @@ class UndoTest {
         "roles/web/tasks/main.yml", at("- {copy: {dest: @old, content: new}, notify: reload}"));
     project.write(
         "roles/web/handlers/main.yml",
-        at("- {name: reload, shell: 'test ! -e @broken && cat @old >>@seen'}"));
+        at(
+            "- {name: reload, shell: 'test ! -e @broken && cat @old >>@seen', vars: {plumb_kind: repeatable}}"));
     run(0, "apply", "- import_role: {name: web}");
     project.write("h/broken", "");
     undo(3);

@@ -12,6 +12,7 @@ import dev.plumb.builtin.control.SetFactModule;
 import dev.plumb.builtin.control.ValidateArgumentSpecModule;
 import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.builtin.file.StatModule;
+import dev.plumb.cli.run.Features;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
@@ -27,7 +28,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.ScriptedHost;
-import dev.plumb.reversal.Aftercare;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
@@ -162,7 +162,7 @@ public final class EngineFixture {
             Clock.fixed(Instant.parse("2026-01-02T03:04:05Z"), ZoneOffset.UTC),
             redaction,
             (text, _) -> text.lines().skip(1).collect(Collectors.joining("\n")),
-            Aftercare::new);
+            Features::attach);
     return engine.run(
         List.of(new PlaybookLoader(MODULES).load(folder.resolve("site.yml"))),
         new InventoryLoader()

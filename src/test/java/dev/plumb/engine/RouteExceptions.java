@@ -22,7 +22,11 @@ public final class RouteExceptions {
   /** The rows that need a real host. {@code RoutesLabTest} runs them. */
   public static final List<String> LAB_ROWS =
       List.of(
-          "LoginProtection", "Login without --safe", "allow_lockout", "Validators", "Postponement");
+          "LoginProtection",
+          "Login without --safe",
+          "allow_lockout",
+          "Validations",
+          "Postponement");
 
   private record Entry(List<String> rows, List<Route> routes, String reason) {}
 
@@ -58,7 +62,7 @@ public final class RouteExceptions {
               CLUSTER,
               "After a lost worker, the module probes all hosts and plans again. What no probe can find done, such as the rotation of a token, can happen twice."),
           new Entry(
-              List.of("Validators"),
+              List.of("Validations"),
               CLUSTER,
               "These modules do not declare which files they write."),
           new Entry(
@@ -86,7 +90,7 @@ public final class RouteExceptions {
   private static final Map<String, String> TITLES =
       Map.of(
           "Journal", "a fleet's protection against repetition",
-          "Validators", "validators",
+          "Validations", "validators",
           "Postponement", "postponement",
           "Repair", "a repair's limit to drift",
           "Login without --safe", "protection against lockout without `--safe`");

@@ -4,6 +4,7 @@ import dev.plumb.builtin.control.DebugModule;
 import dev.plumb.builtin.control.IncludeTasksModule;
 import dev.plumb.builtin.control.MetaModule;
 import dev.plumb.builtin.facts.SetupModule;
+import dev.plumb.cli.run.Features;
 import dev.plumb.cli.run.LocalControllerAccess;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
@@ -20,7 +21,6 @@ import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.EarlyTemplates;
 import dev.plumb.project.playbook.read.PlaybookLoader;
 import dev.plumb.project.playbook.read.ProjectLayout;
-import dev.plumb.reversal.Aftercare;
 import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.value.Redaction;
 import dev.plumb.yaml.Decryption;
@@ -91,7 +91,7 @@ final class RouteRun {
             Clock.systemUTC(),
             new Redaction(),
             (text, _) -> text,
-            Aftercare::new);
+            Features::attach);
   }
 
   RouteRun printing(String message) {

@@ -252,10 +252,15 @@ class RoutesTest {
     List<String> guards =
         new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("dev.plumb.engine")
+                .importPackages("dev.plumb.protect", "dev.plumb.prune")
                 .stream()
-                .filter(type -> !type.isInterface() && type.isAssignableTo(Guard.class))
+                .filter(type -> type.isAssignableTo(Guard.class))
+                .filter(type ->
+                    type.getMethods().stream()
+                        .anyMatch(method -> method.getName().matches("beforeProbe|refusal|around")))
                 .map(JavaClass::getSimpleName)
+                // It has only one route, the handlers of an undo.
+                .filter(name -> !name.equals("RepeatedHandlers"))
                 .toList();
 
     assertThat(guards).isNotEmpty();

@@ -88,7 +88,7 @@ class RoutesLabTest {
           case "LoginProtection" -> () -> keepsTheLogin(route, "--safe");
           case "Login without --safe" -> () -> keepsTheLogin(route, "--no-safe");
           case "allow_lockout" -> () -> endsTheLoginOnPurpose(route);
-          case "Validators" -> () -> writesNoRejectedFile(route);
+          case "Validations" -> () -> writesNoRejectedFile(route);
           case "Postponement" -> () -> continuesAtADeadService(route);
           default -> throw new IllegalArgumentException(row);
         });

@@ -21,7 +21,6 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ListsEntries;
 import dev.plumb.module.internal.NeedsPrograms;
-import dev.plumb.module.internal.SavingStep;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Command;
@@ -394,7 +393,7 @@ public final class UnarchiveModule
     words.add(spec.keepNewer() ? "yes" : "");
     words.addAll(spec.extraOpts());
     Command unpack =
-        spec.applyTo(SavingStep.marked(UNPACK.command(words.toArray(String[]::new))), checksum)
+        spec.applyTo(UNPACK.command(words.toArray(String[]::new)), checksum)
             .withTimeout(Duration.ofMinutes(30));
     return spec.src().file().orElse(null) instanceof FileSource.Upload sent
         ? new Step.Pipe(

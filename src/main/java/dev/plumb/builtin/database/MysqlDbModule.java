@@ -13,6 +13,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.StoresData;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -31,7 +32,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Manages databases of MySQL and MariaDB. */
-public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<String>> {
+public final class MysqlDbModule
+    implements TaskModule<MysqlDbModule.Spec, Set<String>>, StoresData {
 
   /** What happens to a database. */
   enum State {

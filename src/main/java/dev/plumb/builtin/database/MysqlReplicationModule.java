@@ -11,6 +11,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.StoresData;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Reads and controls the replication of MySQL and MariaDB. */
 public final class MysqlReplicationModule
-    implements TaskModule<MysqlReplicationModule.Spec, MysqlReplicationModule.Server> {
+    implements TaskModule<MysqlReplicationModule.Spec, MysqlReplicationModule.Server>, StoresData {
 
   /** What the task does. */
   enum Mode {

@@ -15,6 +15,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.StoresData;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -38,7 +39,7 @@ import java.util.TreeSet;
 
 /** Manages users of MySQL and MariaDB. */
 public final class MysqlUserModule
-    implements TaskModule<MysqlUserModule.Spec, MysqlUserModule.Found> {
+    implements TaskModule<MysqlUserModule.Spec, MysqlUserModule.Found>, StoresData {
 
   /** When the password of an existing user is changed. */
   enum UpdatePassword {

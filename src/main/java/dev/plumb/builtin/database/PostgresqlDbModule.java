@@ -17,6 +17,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.StoresData;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 
 /** Manages databases of PostgreSQL. */
 public final class PostgresqlDbModule
-    implements TaskModule<PostgresqlDbModule.Spec, PostgresqlDbModule.Found> {
+    implements TaskModule<PostgresqlDbModule.Spec, PostgresqlDbModule.Found>, StoresData {
 
   /** What happens to a database. */
   enum State {

@@ -14,6 +14,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.StoresData;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -28,7 +29,8 @@ import java.util.stream.Collectors;
 
 /** Manages extensions of a PostgreSQL database. */
 public final class PostgresqlExtModule
-    implements TaskModule<PostgresqlExtModule.Spec, Optional<PostgresqlExtModule.Extension>> {
+    implements TaskModule<PostgresqlExtModule.Spec, Optional<PostgresqlExtModule.Extension>>,
+        StoresData {
 
   record Spec(
       @Arg(doc = "The extension.", example = "pgcrypto", aliases = "ext") String name,

@@ -15,6 +15,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.StoresData;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 
 /** Grants privileges of PostgreSQL, or revokes them. */
 public final class PostgresqlPrivsModule
-    implements TaskModule<PostgresqlPrivsModule.Spec, Boolean> {
+    implements TaskModule<PostgresqlPrivsModule.Spec, Boolean>, StoresData {
 
   private static final String ALL_IN_SCHEMA = "ALL_IN_SCHEMA";
 

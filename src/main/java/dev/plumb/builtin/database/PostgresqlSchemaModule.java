@@ -14,6 +14,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.StoresData;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Manages schemas of a PostgreSQL database. */
 public final class PostgresqlSchemaModule
-    implements TaskModule<PostgresqlSchemaModule.Spec, Optional<Set<String>>> {
+    implements TaskModule<PostgresqlSchemaModule.Spec, Optional<Set<String>>>, StoresData {
 
   record Spec(
       @Arg(doc = "The schema.", example = "sales", aliases = "schema") String name,

@@ -16,6 +16,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.NewThing;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
+import dev.plumb.module.internal.StoresData;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
 
 /** Manages users (roles) of PostgreSQL. */
 public final class PostgresqlUserModule
-    implements TaskModule<PostgresqlUserModule.Spec, Optional<PostgresqlUserModule.DatabaseRole>> {
+    implements TaskModule<PostgresqlUserModule.Spec, Optional<PostgresqlUserModule.DatabaseRole>>,
+        StoresData {
 
   /** The columns of pg_authid by the words that set them. */
   private static final SortedMap<String, String> FLAGS =

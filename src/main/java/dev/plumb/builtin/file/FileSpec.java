@@ -7,6 +7,7 @@ import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.Restarting;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.value.ModeChange;
@@ -73,7 +74,13 @@ record FileSpec(
         boolean unsafeWrites,
     FileLabels labels,
     Language language)
-    implements LabelledModule.Labelled, StatesEffects {
+    implements LabelledModule.Labelled, StatesEffects, Restarting {
+
+  /** Passenger and uWSGI restart an application when a file is touched. */
+  @Override
+  public boolean restarts() {
+    return state.equals(Optional.of(State.TOUCH));
+  }
 
   /** What a path must be. */
   enum State {

@@ -8,7 +8,6 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.language.dialect.AnsibleRule;
-import dev.plumb.module.internal.SavingStep;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -146,7 +145,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
               "files",
               found.difference().get(),
               "as in " + source.path(),
-              new Step.Run(SavingStep.marked(command(COPY.text(), digits)))));
+              new Step.Run(command(COPY.text(), digits))));
     }
     if (copy.entry() instanceof FileEntry.Present) {
       changes.addAll(mode.changes(root(), now));

@@ -10,14 +10,21 @@ import dev.plumb.host.systemd.RollingRestart;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.module.internal.IndependentHosts;
+import dev.plumb.module.internal.Observes;
+import dev.plumb.module.internal.Restarting;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
+import dev.plumb.restore.UndoScope;
+import dev.plumb.restore.Undoable;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
@@ -34,7 +41,9 @@ import java.util.TreeMap;
 public final class RollingServiceModule
     implements RunsDaemon<RollingServiceModule.Spec, RollingServiceModule.State>,
         BlockedByHosts<RollingServiceModule.Spec, RollingServiceModule.State>,
-        IndependentHosts {
+        IndependentHosts,
+        Observes<RollingServiceModule.Spec>,
+        Undoable<RollingServiceModule.Spec, RollingServiceModule.State> {
 
   record Spec(
       @Arg(doc = "The systemd service.", example = "http-proxy") UnitName name,
@@ -50,7 +59,17 @@ public final class RollingServiceModule
           List<String> serves,
       @Arg(doc = "How long to wait until the service serves.", example = "60", defaultValue = "60")
           Duration patience)
-      implements StatesEffects {
+      implements StatesEffects, Restarting.AndAsking {
+
+    @Override
+    public List<String> question() {
+      return serves;
+    }
+
+    @Override
+    public Record asking(List<String> question) {
+      return new Spec(name, restartWhenNewer, question, patience);
+    }
 
     Step.Await serving() {
       Command condition =
@@ -146,5 +165,21 @@ public final class RollingServiceModule
     Spec spec = requireNonNull(specs.get(host));
     return new Daemon(
         spec.name().value(), List.of(), spec.restartWhenNewer(), spec.serving(), true);
+  }
+
+  @Override
+  public Footprint outputs(Spec spec) {
+    return Footprint.NONE.manages(
+        Resource.of(Resource.RUNNING_SERVICE, spec.name()), Presence.PRESENT);
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(Spec spec, State before, State after) {
+    return Optional.of(UnitThings.ofRollingRestart(spec.name(), before.service()));
+  }
+
+  @Override
+  public String reversal() {
+    return "An undo restores the state of the unit, and repeats a restart on one host at a time.";
   }
 }

@@ -6,6 +6,7 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.internal.ManagesUnits;
+import dev.plumb.module.internal.Restarting;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -91,7 +92,7 @@ record ServiceSpec(
             example = "false")
         Optional<Boolean> mustExist,
     Language language)
-    implements ManagesUnits, StatesEffects {
+    implements ManagesUnits, Restarting, StatesEffects {
 
   /**
    * A unit as a task names it.

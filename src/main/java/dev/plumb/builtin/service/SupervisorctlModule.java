@@ -11,6 +11,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ChangeWords;
+import dev.plumb.module.internal.Restarting;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
@@ -71,7 +72,7 @@ public final class SupervisorctlModule
               doc = "The program supervisorctl. Default: as found in the path.",
               example = "/opt/venv/bin/supervisorctl")
           Optional<RemotePath> supervisorctlPath)
-      implements StatesEffects {
+      implements StatesEffects, Restarting {
 
     Spec {
       if (!name.matches("[^\\s:*-][^\\s:*]*(:[^\\s:*]*)?")) {

@@ -2,6 +2,8 @@ package dev.plumb.builtin.service;
 
 import dev.plumb.change.Plan;
 import dev.plumb.host.systemd.ActiveState;
+import dev.plumb.host.systemd.ServiceState;
+import dev.plumb.host.systemd.UnitName;
 import dev.plumb.host.systemd.UnitState;
 import dev.plumb.module.Resource;
 import dev.plumb.restore.ProbedCall;
@@ -13,6 +15,7 @@ import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Whether a unit runs, is enabled and is masked, as undo and prune restore it. */
 final class UnitThings {
@@ -101,6 +104,22 @@ final class UnitThings {
               !found.runsOnce() || spec.state().isEmpty() || action == ServiceSpec.State.STOPPED);
     }
     return scope;
+  }
+
+  /** Returns what an undo restores after a unit of the system was started, enabled or restarted. */
+  static UndoScope ofRollingRestart(UnitName unit, ServiceState before) {
+    List<String> address = List.of(unit.value(), ServiceModule.word(ManagerScope.SYSTEM));
+    BiFunction<String, String, Thing> thing =
+        (kind, value) -> new Thing("service", kind, unit.value(), "", address, value, "");
+    Thing enabled = thing.apply(Resource.ENABLED_SERVICE, Thing.presence(before.enabled()));
+    Thing running = thing.apply(Resource.RUNNING_SERVICE, Thing.presence(before.running()));
+    Thing again = thing.apply(UndoScope.REPEATED, Thing.ABSENT);
+    UndoScope scope =
+        UndoScope.of(enabled, enabled.with(Thing.PRESENT))
+            .and(running, running.with(Thing.PRESENT));
+    return before.running() && before.changedSinceStart().isPresent()
+        ? scope.and(again.with("restarted", UndoScope.ALONE), again)
+        : scope;
   }
 
   static Probe<Restorer.Found> restore(Thing left, Thing desired) {

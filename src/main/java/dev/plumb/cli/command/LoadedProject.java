@@ -19,7 +19,7 @@ import dev.plumb.process.warm.KeptHosts;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
-import dev.plumb.reversal.Reversal;
+import dev.plumb.protect.Reversal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -32,10 +32,10 @@ import dev.plumb.process.warm.KeptHosts;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.PlaybookLoader;
+import dev.plumb.prune.Leftovers;
+import dev.plumb.prune.ProjectScope;
+import dev.plumb.prune.Prune;
 import dev.plumb.report.terminal.DriftAdvice;
-import dev.plumb.reversal.Aftercare;
-import dev.plumb.reversal.ProjectScope;
-import dev.plumb.reversal.Reversal;
 import dev.plumb.tool.history.RunHistory;
 import dev.plumb.tool.savedplan.PlanUse;
 import dev.plumb.yaml.Decryption;
@@ -458,9 +458,9 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
         .map(use -> new SavedPlans(runner).run(use, playbooks, inventory))
         .orElseGet(() -> {
           ProjectScope project = new OtherPlaybooks(hosts, environment).around(playbooks);
-          Optional<Reversal.Prune> prune =
+          Optional<Prune> prune =
               Optional.of(
-                      new Reversal.Prune(
+                      new Prune(
                           RunWords.values(hosts.words(), ALSO),
                           RunWords.values(hosts.words(), FORGET),
                           _ -> true,
@@ -468,9 +468,8 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
                           false))
                   .filter(_ -> hosts.words().contains(PRUNE));
           RunHooks hooks =
-              RunHooks.NONE.followedBy(run ->
-                  Aftercare.withAdditions(run, project, hosts.words().contains(UNDECLARED))
-                      .replacing(prune));
+              RunHooks.NONE.setUpBy(run ->
+                  Leftovers.withAdditions(run, project, hosts.words().contains(UNDECLARED), prune));
           return prune.isPresent() && hosts.run().mode() == Mode.APPLY
               ? runner.applyAndPrune(
                   playbooks, loaded, hooks, recorders.apply(playbooks), prune.get())

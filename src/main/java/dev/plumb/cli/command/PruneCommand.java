@@ -9,7 +9,7 @@ import dev.plumb.engine.RunOptions;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
-import dev.plumb.reversal.Reversal;
+import dev.plumb.prune.Prune;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,7 +94,7 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
     ProcessEnvironment environment = project.runner().environment();
     return withFormerHosts(project)
         .reverse(prompter ->
-            new Reversal.Prune(
+            new Prune(
                 options.named(),
                 options.forgotten(),
                 count ->

@@ -9,8 +9,8 @@ import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
-import dev.plumb.reversal.RecordReview;
-import dev.plumb.reversal.Reversals;
+import dev.plumb.protect.Reversals;
+import dev.plumb.prune.RecordReview;
 import dev.plumb.value.Redaction;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,7 +77,7 @@ public final class RecordCommand implements Subcommand<RecordCommand.Options> {
                 project.inventory(),
                 hosts.run(),
                 RunHooks.NONE.recording(Wiring.checkout(project.playbooks(), hosts, environment)),
-                new RecordReview(options.adopted(), options.dropped(), found::add));
+                new RecordReview(options.adopted(), options.dropped(), found::add)::visit);
     found.stream()
         .sorted(
             Comparator.comparing(RecordReview.Holding::host)

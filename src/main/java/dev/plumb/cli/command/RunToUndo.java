@@ -4,9 +4,9 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.engine.RunOptions;
-import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.process.ProcessEnvironment;
-import dev.plumb.reversal.Reversal;
+import dev.plumb.protect.Undo;
+import dev.plumb.protect.undo.SavedRun;
 import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.tool.history.RecordedRun;
 import dev.plumb.tool.history.RunHistory;
@@ -218,7 +218,7 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
             ? project
             : LoadedProject.of(options.run(), hosts().with(own), playbooks(), environment());
     return loaded.reverse(_ ->
-        new Reversal.Undo(
+        new Undo(
             run,
             loaded.allHosts(),
             kept.unfinishedUndoOf(run),

@@ -21,12 +21,12 @@ import dev.plumb.process.warm.KeptHosts;
 import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
+import dev.plumb.prune.Leftovers;
+import dev.plumb.prune.ProjectScope;
+import dev.plumb.prune.Prune;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.RunSnapshot;
 import dev.plumb.report.TextStyle;
-import dev.plumb.reversal.Aftercare;
-import dev.plumb.reversal.ProjectScope;
-import dev.plumb.reversal.Reversal;
 import dev.plumb.tool.watch.ChangeCommand;
 import dev.plumb.tool.watch.WatchedProject;
 import dev.plumb.tool.watch.WatchedProject.Execution;
@@ -235,19 +235,15 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
     int status =
         !pruned.isEmpty()
             ? runner.pruneRound(
-                playbooks,
-                inventory,
-                Reversal.Prune.ofDrift(project),
-                recorder,
-                () -> interrupted = true)
+                playbooks, inventory, Prune.ofDrift(project), recorder, () -> interrupted = true)
             : runner.runRound(
                 playbooks,
                 inventory,
                 repair
                     .map(RunHooks.NONE::repairing)
                     .orElse(
-                        RunHooks.NONE.followedBy(
-                            run -> Aftercare.withAdditions(run, project, false))),
+                        RunHooks.NONE.setUpBy(
+                            run -> Leftovers.withAdditions(run, project, false, Optional.empty()))),
                 recorder,
                 () -> interrupted = true);
     return recorder.snapshot(

@@ -21,11 +21,12 @@ import dev.plumb.process.Prompter;
 import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
+import dev.plumb.protect.Reversal;
+import dev.plumb.protect.Reversals;
+import dev.plumb.prune.Prune;
+import dev.plumb.prune.PruningApply;
 import dev.plumb.report.RunSubject;
 import dev.plumb.report.terminal.LogProgress;
-import dev.plumb.reversal.PruningApply;
-import dev.plumb.reversal.Reversal;
-import dev.plumb.reversal.Reversals;
 import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.tool.history.LateQuestions;
 import dev.plumb.tool.history.RunRecorder;
@@ -151,7 +152,7 @@ public record PlaybookRunner(
       LiveInventory inventory,
       RunHooks hooks,
       List<EventSink> recorders,
-      Reversal.Prune prune) {
+      Prune prune) {
     return run(
         playbooks,
         inventory,
@@ -166,7 +167,7 @@ public record PlaybookRunner(
   public int pruneRound(
       List<Playbook> playbooks,
       LiveInventory inventory,
-      Reversal.Prune prune,
+      Prune prune,
       EventSink recorder,
       Runnable onSignal) {
     return run(

@@ -23,7 +23,6 @@ import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.PlaybookLoader;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
-import dev.plumb.reversal.Aftercare;
 import dev.plumb.tool.convert.Converter;
 import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.transport.ControlMachine;
@@ -193,7 +192,7 @@ public final class Wiring {
         steadyClock(),
         environment.redaction(),
         (text, place) -> decrypt(text, place, decryption),
-        Aftercare::new);
+        Features::attach);
   }
 
   public static Templates templates(ControllerAccess access, ProjectOptions project) {

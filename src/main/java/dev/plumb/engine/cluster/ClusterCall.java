@@ -52,7 +52,8 @@ final class ClusterCall {
     private boolean hasFailedWithOthers() {
       return outcome.status() == Status.FAILED
           && outcome.problem().isEmpty()
-          && outcome.changes().isEmpty();
+          && outcome.changes().isEmpty()
+          && !DaemonFallback.hasRestored(outcome);
     }
 
     private Retries retries() {

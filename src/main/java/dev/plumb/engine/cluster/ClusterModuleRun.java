@@ -30,6 +30,8 @@ import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.restore.UndoScope;
+import dev.plumb.restore.Undoable;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
@@ -464,7 +466,9 @@ final class ClusterModuleRun<S extends Record, T> {
                 ? member.lookahead().batch(call, steps, Batch.Group.NONE, true)
                 : new Batch(call, steps, Batch.Group.NONE, List.of());
     try {
-      StepResults done = proposal(one).send(Optional.empty(), member.notification(), request);
+      StepResults done =
+          proposal(one)
+              .send(Optional.empty(), () -> undoScope(member), member.notification(), request);
       Optional<ProbeResult<T>> after =
           reprobe && done.succeeded()
               ? Optional.of(new ProbeResult.Read<>(member.lookahead().reprobe(call)))
@@ -621,5 +625,15 @@ final class ClusterModuleRun<S extends Record, T> {
       }
     }
     return outcomes;
+  }
+
+  @SuppressWarnings("unchecked") // A module implements both interfaces for its own types.
+  private UndoScope undoScope(ClusterProgress.Participant<S, T> member) {
+    T state = progress.states().get(member.name());
+    return module instanceof Undoable<?, ?> own && state != null
+        ? ((Undoable<S, T>) own)
+            .undoScope(member.call().spec(), state, state)
+            .orElse(UndoScope.IMPOSSIBLE)
+        : UndoScope.IMPOSSIBLE;
   }
 }

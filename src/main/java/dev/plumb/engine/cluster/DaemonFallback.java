@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.LogHeading;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.session.Batch;
@@ -287,6 +288,13 @@ final class DaemonFallback<S extends Record, T> {
     };
   }
 
+  /**
+   * Returns whether a host has lost its new files, so that another attempt would find it in sync.
+   */
+  static boolean hasRestored(Outcome outcome) {
+    return outcome.message().filter(text -> text.contains("restored")).isPresent();
+  }
+
   private static Outcome withNote(Outcome outcome, String note) {
     return outcome.withMessage(outcome.message().map(text -> text + "; ").orElse("") + note);
   }
@@ -327,7 +335,7 @@ final class DaemonFallback<S extends Record, T> {
       explained =
           Optional.of(
               Diagnostic.error(
-                  "Daemon failed with its new files",
+                  ProblemKind.DAEMON_RESTORED.summary(),
                   "%s does not work with its new files.\n%s%s%s"
                       .formatted(
                           unit,

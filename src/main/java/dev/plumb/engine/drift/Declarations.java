@@ -249,6 +249,12 @@ final class Declarations {
         digest, List.of(new Claim("handler:" + digest, "", "", Claim.Extent.EXACT)), Map.of());
   }
 
+  static Declaration ofDue(String task) {
+    String digest = "d" + Digests.fast(task).substring(0, 11);
+    return new Declaration(
+        digest, List.of(new Claim("due:" + digest, "", "", Claim.Extent.EXACT)), Map.of());
+  }
+
   /** Returns a declaration for each rendered value of a handler that is known. */
   static List<Declaration> ofRendered(Task handler, List<?> values) {
     List<Declaration> known = new ArrayList<>();

@@ -18,9 +18,6 @@ import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.module.Findings;
-import dev.plumb.module.Footprint;
-import dev.plumb.module.PathUse;
-import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.FetchesNewest;
@@ -159,13 +156,6 @@ public final class DriftTracker {
         && call.query() == Query.NONE;
   }
 
-  /** A task that only waits or reads has nothing to record. */
-  public static boolean mayManage(Footprint footprint) {
-    return footprint.reach() != Footprint.Reach.NAMED_FILES
-        || footprint.paths().stream().anyMatch(PathUse::changes)
-        || footprint.resources().stream().anyMatch(ResourceUse::manages);
-  }
-
   private RecordWriter writer(Call call) {
     return writer(new Owner(call.session(), call.call().runAs()));
   }
@@ -268,7 +258,7 @@ public final class DriftTracker {
   }
 
   private void succeeded(Call call, List<Change> changes, Consumer<Declaration> recorded) {
-    if (!isRecorded(call.call()) || (changes.isEmpty() && !mayManage(call.call().footprint()))) {
+    if (!isRecorded(call.call()) || (changes.isEmpty() && !call.call().mayManage())) {
       return;
     }
     Declaration declaration = declarations.of(call.subject());
@@ -601,6 +591,25 @@ public final class DriftTracker {
         + restored
             .map(before -> ledger.linesOf(ownership().keys(host, call.call(), before, ledger)))
             .orElse("");
+  }
+
+  /** Returns the line with which an undo notes that a task must count as changed once more. */
+  public static String lineOfDue(String task) {
+    return RecordLog.call(AppliedCall.State.UNDONE, RecordLog.NOW, Declarations.ofDue(task));
+  }
+
+  public boolean isDue(Owner owner, String task) {
+    return (writes || findsLeftovers)
+        && writer(owner)
+            .stored()
+            .record()
+            .latest(Declarations.ofDue(task).digest())
+            .filter(last -> last.state() == AppliedCall.State.UNDONE)
+            .isPresent();
+  }
+
+  public void clearDue(Owner owner, String task) {
+    writer(owner).add(AppliedCall.State.CHANGED, Declarations.ofDue(task));
   }
 
   /** Returns the lines that keep an older checkout from repairing what a prune removes. */

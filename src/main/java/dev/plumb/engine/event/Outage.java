@@ -25,6 +25,8 @@ public record Outage(
 
   public static final String LOGIN = "the login";
 
+  public static final String FIREWALL = "the firewall";
+
   public Outage(HostName host, String service, State state, Diagnostic problem, String command) {
     this(host, service, state, problem, command, state == State.ALREADY_DOWN);
   }

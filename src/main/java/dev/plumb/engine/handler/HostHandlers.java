@@ -36,7 +36,6 @@ public final class HostHandlers {
   /** The files of markers that no handler of the present play has taken, with their content. */
   private final Map<String, String> unclaimed = new TreeMap<>();
 
-  private String lastStarted = "";
   private boolean hasRestored;
   private final Set<String> ignored = new HashSet<>();
   private final Set<String> ownMarkers = new HashSet<>();
@@ -95,8 +94,7 @@ public final class HostHandlers {
   public boolean start(TaskInstance handler) {
     Set<MarkerFile> files = notified.remove(handler);
     if (files != null) {
-      lastStarted = HandlerMarkers.name(handler.task());
-      started.add(lastStarted);
+      started.add(HandlerMarkers.name(handler.task()));
       files.forEach(file -> started.add(file.name().split("@", 2)[0]));
       handled.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).addAll(files);
     }
@@ -157,11 +155,6 @@ public final class HostHandlers {
   /** Returns whether the handler of a marker has run in this run. */
   public boolean hasStarted(String marker) {
     return started.contains(marker);
-  }
-
-  /** Returns whether the run has got beyond the handler of a name. */
-  public boolean hasPassed(String name) {
-    return started.contains(name) && !name.equals(lastStarted);
   }
 
   /** Returns whether an earlier run has left a handler pending. */

@@ -6,10 +6,13 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Effect;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.PlayAction;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
@@ -201,6 +204,39 @@ public record ModuleCall<S extends Record, T>(
   /** Returns what the call reads and writes. Cluster modules declare no footprint. */
   public Footprint footprint() {
     return module instanceof TaskModule<S, T> alone ? alone.footprint(spec) : Footprint.UNDECLARED;
+  }
+
+  /** Returns whether it may keep something on a host, unlike a call that only waits or asks. */
+  public boolean mayManage() {
+    Footprint footprint = footprint();
+    return footprint.reach() != Footprint.Reach.NAMED_FILES
+        || footprint.paths().stream().anyMatch(PathUse::changes)
+        || footprint.resources().stream().anyMatch(ResourceUse::manages);
+  }
+
+  /** Returns what it changes on a host, also for a cluster module. */
+  public Footprint outputs() {
+    return module instanceof ClusterModule ? Observes.of(module).outputs(spec) : footprint();
+  }
+
+  /** Returns the call with another spec of its module. */
+  @SuppressWarnings("unchecked")
+  public ModuleCall<S, T> with(Record other) {
+    S own = (S) other;
+    return new ModuleCall<>(
+        instance,
+        index,
+        item,
+        loopVars,
+        module,
+        own,
+        new WeakProbe<>(() -> module.probe(own), true),
+        query,
+        runAs,
+        delegate,
+        environment,
+        timeout,
+        noLog);
   }
 
   /** Returns its effects on the run. */

@@ -41,6 +41,7 @@ public record ProbeOptions(
   /** Returns whether the options declare that the command of a task only reads. */
   boolean declareQuery(Task task) {
     return (runQueries && task.neverChanges())
+        || TaskKind.declared(task).equals(Optional.of(TaskKind.READ_ONLY))
         || readOnlyTasks.stream().anyMatch(entry -> names(entry, task));
   }
 

@@ -97,6 +97,7 @@ public final class StaticChecks {
         .flatMap(Task::withInnerTasks)
         .forEach(task -> playVariables.addAll(RunVars.variablesSetBy(task)));
     found.addAll(templates.check(play.hosts()));
+    play.vars().get(TaskKind.VARIABLE).flatMap(TaskKind::problem).ifPresent(found::add);
     if (all || !AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(play.place().language())) {
       add(templates.check(play.vars()));
     }
@@ -118,6 +119,8 @@ public final class StaticChecks {
    * @param allHandlers whether there are no other handlers
    */
   private void check(Task task, List<TaskInstance> handlers, boolean allHandlers) {
+    // Also in Ansible content: the protection that its author relies on would be missing.
+    TaskKind.written(task).flatMap(TaskKind::problem).ifPresent(found::add);
     if (AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(task.language()) && !all) {
       return;
     }
@@ -183,6 +186,7 @@ public final class StaticChecks {
   static List<Diagnostic> defects(Task task, ModuleRegistry modules) {
     Diagnostics problems = new Diagnostics();
     problems.addAll(task.inherited().defects());
+    TaskKind.written(task).flatMap(TaskKind::problem).ifPresent(problems::add);
     if (!problems.hasErrors() && modules.find(task.module()).isEmpty()) {
       problems.addError(
           Unsupported.UNKNOWN_MODULE,

@@ -91,7 +91,7 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
       // The apply reports it, if it reaches the include.
     }
     task.context().plan().hasUnknownTasks();
-    task.context().validations().addUnplanned(task, task.host().session(), List.of());
+    task.context().guards().forEach(each -> each.unplanned(task, task.host().session(), List.of()));
     task.host().addUnknownNames();
   }
 
@@ -102,7 +102,7 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
             .map(name -> task.context().sessions().session(name, task.instance().play()))
             .orElse(task.host().session());
     session.pendingChanges().addUnplanned(task.instance(), texts);
-    task.context().validations().addUnplanned(task, session, texts);
+    task.context().guards().forEach(each -> each.unplanned(task, session, texts));
     for (Value target : targets(written)) {
       if (task.on().renderIfKnown(target, loopVars()).isEmpty()) {
         session

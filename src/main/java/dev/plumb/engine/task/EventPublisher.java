@@ -50,7 +50,7 @@ import java.util.Optional;
  */
 public final class EventPublisher {
 
-  static final String HIDDEN = TaskResult.HIDDEN;
+  public static final String HIDDEN = TaskResult.HIDDEN;
   private static final int MAX_LABEL_LENGTH = 80;
   private static final int MAX_SUBJECT_LENGTH = 200;
   private static final String DIGEST = "sha256:";
@@ -152,7 +152,7 @@ public final class EventPublisher {
     publish(new Event.HostBusy(host, redaction.filter(doing)));
   }
 
-  TaskEvents taskEvents(
+  public TaskEvents taskEvents(
       TaskInstance instance, String task, HostRun host, List<IncludeItems.Label> includeItems) {
     instance.task().location().role().ifPresent(role -> redaction.registerName(role.name()));
     redaction.registerName(instance.task().location().place().source().name());
@@ -160,7 +160,7 @@ public final class EventPublisher {
   }
 
   /** The events of a task on a host. */
-  final class TaskEvents {
+  public final class TaskEvents {
 
     private final TaskInstance instance;
     private final String task;
@@ -268,7 +268,7 @@ public final class EventPublisher {
           outcome);
     }
 
-    void ended(Outcome outcome, Excuse excuse, boolean hidden) {
+    public void ended(Outcome outcome, Excuse excuse, boolean hidden) {
       publishEnd(result(outcome, Optional.empty(), excuse, hidden, true), false, outcome);
     }
 

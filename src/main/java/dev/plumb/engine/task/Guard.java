@@ -7,20 +7,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A protection that each call passes, in the order of these methods. Must be thread-safe. */
-public interface Guard {
+/** Can stop the calls that it covers, in the order of these methods. Must be thread-safe. */
+public interface Guard extends Observer {
 
   /**
    * Returns whether the guard is asked about a call. A gap needs a reason in
    * docs/reference/routes.md.
    */
-  boolean covers(Turn turn);
+  default boolean covers(Turn turn) {
+    return false;
+  }
 
   /**
    * Returns whether a call may be sent with an earlier one. Of the rest, only refusal precedes
    * that.
    */
-  boolean allowsEarly(Turn turn);
+  default boolean allowsEarly(Turn turn) {
+    return true;
+  }
 
   /** Notes a task whose condition or arguments are unknown, so that it makes no call. */
   default void deferred(HostTask task) {}
@@ -28,6 +32,15 @@ public interface Guard {
   /** Returns the outcome of a call that must not reach its host, also in a check. */
   default Optional<Outcome> beforeProbe(Turn turn) {
     return Optional.empty();
+  }
+
+  /**
+   * Surrounds a call of a module that plans for one host.
+   *
+   * @param attempt makes the call with its retries, each time that it is asked
+   */
+  default Outcome intercept(Turn turn, Supplier<Outcome> attempt) {
+    return attempt.get();
   }
 
   /** Surrounds the next four methods, for a module that plans for one host. */
@@ -55,6 +68,11 @@ public interface Guard {
   /** Returns whether a call may give up its connection. It can wait as long as the step would. */
   default boolean allowsReconnect(Turn turn, Step.Reconnect step) {
     return true;
+  }
+
+  /** Returns the outcome that the task's conditions and handlers get for such a module. */
+  default Outcome found(Turn turn, Outcome outcome) {
+    return outcome;
   }
 
   /** Returns the outcome of a call after its last attempt. */

@@ -44,7 +44,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** One call of a task module on its host: what {@link ModuleCheck} and {@link ModuleRun} share. */
-record HostCall<S extends Record, T>(
+public record HostCall<S extends Record, T>(
     ModuleCall<S, T> call, TaskModule<S, T> module, HostTask task, Lookahead lookahead) {
 
   HostCall(ModuleCall<S, T> call, TaskModule<S, T> module, Turn turn) {
@@ -57,11 +57,11 @@ record HostCall<S extends Record, T>(
         && module.plan(call.spec(), state) instanceof Plan.InSync<T>;
   }
 
-  HostSession session() {
+  public HostSession session() {
     return lookahead.session();
   }
 
-  Reading<T> probe() {
+  public Reading<T> probe() {
     Reading<T> reading = lookahead.probe(call);
     if (module instanceof Interactive<S, T> program
         && reading instanceof Reading.Observed<T>(T due)
@@ -71,19 +71,8 @@ record HostCall<S extends Record, T>(
     List<Diagnostic> warnings = task.context().preparer().inputs().takeWarnings();
     if (reading instanceof Reading.Observed<T>(T state)) {
       task.outcomes().probed(innermost(module, state));
-      if (task.context().validations().precedesApply()) {
-        task.host().tests().probed(this, state);
-      }
+      task.context().guards().forEach(each -> each.probed(this, state));
       DriftTracker applied = task.context().applied();
-      if (applied.findsLeftovers()) {
-        task.host()
-            .coverage()
-            .probed(
-                new DriftTracker.Owner(session(), call.runAs()),
-                call,
-                probed(state),
-                applied.ownership());
-      }
       UnknownSource.of(module, call.spec(), state).ifPresent(file -> requireSource(file, state));
       applied.compareCreations(
           () -> new DriftTracker.Call(session(), call, Map.of(), Findings.NONE),
@@ -188,7 +177,7 @@ record HostCall<S extends Record, T>(
       }
       context.preparer().inputs().addVariableNames(found.keySet());
       if (ConnectionVars.leadElsewhere(found.keySet())) {
-        task.host().continueWith(context.sessions(), call.instance().play());
+        task.host().continueWith(context, call.instance().play());
       }
     }
     return Outcome.ok(known.apply(result(state, waited)), context.mode().verbosity());
@@ -269,7 +258,7 @@ record HostCall<S extends Record, T>(
     return task.context().preparer().hiddenFiles(call, task.host().name());
   }
 
-  ProbedCall<S, T> probed(T state) {
+  public ProbedCall<S, T> probed(T state) {
     return new ProbedCall<>(module, call.spec(), state);
   }
 

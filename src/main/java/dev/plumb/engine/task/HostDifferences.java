@@ -50,7 +50,7 @@ public final class HostDifferences {
     add(on.call().instance(), how);
   }
 
-  void add(TaskInstance instance, String how) {
+  public void add(TaskInstance instance, String how) {
     if (!instance.isHandler()) {
       // Loops, roles and includes run a task several times.
       String key = instance.task().location().place() + " " + how;

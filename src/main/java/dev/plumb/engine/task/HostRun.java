@@ -5,20 +5,15 @@ import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.HandlerHost;
 import dev.plumb.engine.handler.HostHandlers;
-import dev.plumb.engine.leftover.Coverage;
-import dev.plumb.engine.login.LoginGuard;
 import dev.plumb.engine.lookahead.UpcomingTasks;
-import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTasks;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
-import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.Resource;
 import dev.plumb.project.playbook.Block;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Role;
@@ -26,12 +21,12 @@ import dev.plumb.project.playbook.StartedRoles;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,14 +39,10 @@ public final class HostRun implements HandlerHost {
   private final PreparedTasks prepared;
   private final UpcomingTasks upcoming;
   private final HostHandlers handlers = new HostHandlers();
-  private final LoginGuard login = new LoginGuard();
-  private final List<LoginGuard> otherLogins = new ArrayList<>();
-  private final Coverage coverage = new Coverage();
   private final HostDifferences differences = new HostDifferences();
+  private final Map<Class<?>, Object> parts = new ConcurrentHashMap<>();
   private final HostTests tests = new HostTests();
 
-  private Set<Resource> withdrawn = Set.of();
-  private Predicate<ModuleCall<?, ?>> withheld = _ -> false;
   private final StatusCounts counts = new StatusCounts();
   private final Runnable onPendingChange;
   private final Predicate<Task> selected;
@@ -99,14 +90,14 @@ public final class HostRun implements HandlerHost {
   }
 
   /** Continues with another session, after a task has set connection variables. */
-  void continueWith(HostSessions sessions, Play play) {
-    HostSession other = sessions.session(name(), play);
+  void continueWith(TaskContext context, Play play) {
+    HostSession other = context.sessions().session(name(), play);
     if (!other.equals(session)) {
       vars.homes().clear();
       prepared.clear();
     }
     session = other;
-    login.continueWith(other, play);
+    context.guards().forEach(each -> each.continuesWith(this, other, play));
   }
 
   /**
@@ -115,26 +106,24 @@ public final class HostRun implements HandlerHost {
    *
    * @return whether the host has another session now
    */
-  public boolean followLogin(HostSessions sessions, Play play) {
-    boolean moves = login.hasSuccessor(sessions);
+  public boolean followLogin(TaskContext context, Play play) {
+    boolean moves = context.guards().stream().anyMatch(each -> each.hasNewLogin(this));
     if (moves) {
-      continueWith(sessions, play);
-    } else {
-      login.beforeReconnect(sessions);
+      continueWith(context, play);
     }
     return moves;
   }
 
   /** Begins a play, which has its own connection variables and, as in Ansible, new facts. */
-  public void begin(Play play, HostSessions sessions) {
+  public void begin(Play play, TaskContext context) {
     playEnded = false;
     unknowns.beginPlay();
     startedRoles = new StartedRoles();
     endedRole = null;
-    continueWith(sessions, play);
+    continueWith(context, play);
     if (play.gatherFacts()) {
       vars.factsDue(true);
-      if (vars.expireFacts(sessions.useForFacts(name(), play, session))) {
+      if (vars.expireFacts(context.sessions().useForFacts(name(), play, session))) {
         prepared.clear();
       }
     }
@@ -145,26 +134,17 @@ public final class HostRun implements HandlerHost {
     return prepared;
   }
 
+  /** Returns what a feature keeps for this host, which is made at its first use. */
+  public <P> P part(Class<P> type, Supplier<P> first) {
+    return type.cast(parts.computeIfAbsent(type, _ -> first.get()));
+  }
+
   public UpcomingTasks upcoming() {
     return upcoming;
   }
 
   StartedRoles startedRoles() {
     return startedRoles;
-  }
-
-  public LoginGuard login() {
-    return login;
-  }
-
-  /** Adds the guard of a machine that its tasks change, and that is no host of the run. */
-  public LoginGuard addLogin() {
-    otherLogins.add(new LoginGuard());
-    return otherLogins.getLast();
-  }
-
-  public List<LoginGuard> otherLogins() {
-    return otherLogins;
   }
 
   @Override
@@ -368,7 +348,7 @@ public final class HostRun implements HandlerHost {
   }
 
   /** Records a failure that is found after the tasks, so that no rescue handles it. */
-  void failAfterTasks() {
+  public void failAfterTasks() {
     boolean _ = blockState.recordFailure(List.of(), false);
   }
 
@@ -437,10 +417,6 @@ public final class HostRun implements HandlerHost {
     return tests;
   }
 
-  public Coverage coverage() {
-    return coverage;
-  }
-
   /** Lets tasks run although the host has failed; returns what makes it a failed host again. */
   public Runnable suspendFailure() {
     BlockState failed = blockState;
@@ -453,27 +429,5 @@ public final class HostRun implements HandlerHost {
     boolean wasLost = isUnreachable;
     isUnreachable = false;
     return () -> isUnreachable |= wasLost;
-  }
-
-  /** Sets the services that an undo or a prune has stopped. */
-  public void withdraw(Set<Resource> services) {
-    withdrawn = services;
-  }
-
-  /** Returns whether a handler would start one of them again. */
-  boolean isWithdrawn(ModuleCall<?, ?> call) {
-    return !withdrawn.isEmpty()
-        && call.instance().isHandler()
-        && call.footprint().resources().stream()
-            .anyMatch(use -> withdrawn.contains(use.resource()));
-  }
-
-  /** Selects the handlers that an undo skips, whatever notifies them. */
-  public void withhold(Predicate<ModuleCall<?, ?>> handlers) {
-    withheld = handlers;
-  }
-
-  boolean isWithheld(ModuleCall<?, ?> call) {
-    return call.instance().isHandler() && withheld.test(call);
   }
 }

@@ -72,7 +72,7 @@ public final class HostTask {
     return on.host();
   }
 
-  TaskContext context() {
+  public TaskContext context() {
     return on.context();
   }
 
@@ -105,7 +105,7 @@ public final class HostTask {
         !prepared.items().isEmpty()
             && prepared.items().getFirst() instanceof PreparedTask.Item.Ready(var call)
             && call.spec() instanceof Reconnects;
-    return reconnects && on.host().followLogin(on.context().sessions(), on.instance().play())
+    return reconnects && on.host().followLogin(on.context(), on.instance().play())
         ? on.host().prepared().now(on.instance())
         : prepared;
   }
@@ -131,7 +131,11 @@ public final class HostTask {
   }
 
   public Turn turn(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
-    return new Turn(this, call, session(call), rest);
+    ModuleCall<?, ?> made = call;
+    for (Observer each : context().guards()) {
+      made = each.replace(host(), made);
+    }
+    return new Turn(this, made, session(made), rest);
   }
 
   /** Starts an attempt of a call; returns what notifies the handlers if it changes the host. */
@@ -155,7 +159,7 @@ public final class HostTask {
     // A repair compares only the values that an apply has recorded, so it can render all.
     Predicate<String> isResult =
         context().applied().findsLeftovers()
-            ? host().coverage().unreached()::varies
+            ? name -> context().guards().stream().anyMatch(each -> each.varies(host(), name))
             : _ -> !context().mode().isRepair();
     return context().expressions().stableValues(handler, host().vars(), isResult);
   }

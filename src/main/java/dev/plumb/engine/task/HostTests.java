@@ -7,6 +7,7 @@ import dev.plumb.engine.drift.TaskUse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.TaskKind;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.AsksServers;
 import dev.plumb.project.playbook.Block;
@@ -55,7 +56,7 @@ public final class HostTests {
       return;
     }
     if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-      if (TestRun.onlyReads(call)) {
+      if (TaskKind.isTest(call)) {
         run(of, prepared).add(call, outcome);
         hasAnswered |= !outcome.failed() && call.spec() instanceof AsksServers;
       } else if (outcome.status() == Status.CHANGED
@@ -162,9 +163,9 @@ public final class HostTests {
   }
 
   /** Notes what the check before a safe apply has found on the host as it is. */
-  <S extends Record, T> void probed(HostCall<S, T> on, T state) {
+  public <S extends Record, T> void probed(HostCall<S, T> on, T state) {
     ModuleCall<S, T> call = on.call();
-    if (!call.hasQuestions() || !TestRun.onlyReads(call)) {
+    if (!call.hasQuestions() || !TaskKind.isTest(call)) {
       return;
     }
     Optional<Status> status =

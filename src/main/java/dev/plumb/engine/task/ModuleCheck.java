@@ -58,7 +58,7 @@ final class ModuleCheck<S extends Record, T> {
   private final HostSession session;
   private final PendingChanges pending;
   private final HostTask task;
-  private final Validations validations;
+  private final List<Guard> observers;
   private final UnknownCause causes;
   private final boolean pendingHere;
   private final boolean pendingAnywhere;
@@ -88,7 +88,7 @@ final class ModuleCheck<S extends Record, T> {
     this.session = onHost.session();
     this.pending = session.pendingChanges();
     this.task = onHost.task();
-    this.validations = task.context().validations();
+    this.observers = task.context().guards();
     this.causes = new UnknownCause(task.context(), task.host());
     this.pendingHere = pendingHere;
     this.pendingAnywhere = pendingAnywhere;
@@ -96,7 +96,7 @@ final class ModuleCheck<S extends Record, T> {
 
   Outcome outcome() {
     try {
-      validations.begin(onHost);
+      observers.forEach(each -> each.checking(onHost));
       Outcome outcome = probeAndPlan();
       if (outcome.status() == Status.CHANGED) {
         onHost.updateFacts();
@@ -118,10 +118,10 @@ final class ModuleCheck<S extends Record, T> {
                 isReached
                     && !impact.texts().isEmpty()
                     && impact.texts().stream().allMatch(text -> impact.writesWhole(text.path())));
-        return validations.add(onHost, whole.orElse(possible), whole.isPresent()).orElse(outcome);
+        return predicted(whole.orElse(possible), whole.isPresent()).orElse(outcome);
       }
       if (planned.isPresent()) {
-        return validations.add(onHost, planned.get(), true).orElse(outcome);
+        return predicted(planned.get(), true).orElse(outcome);
       }
       return outcome;
     } catch (UnreachableException e) {
@@ -136,6 +136,12 @@ final class ModuleCheck<S extends Record, T> {
       return causes.despite(
           e.reason().summary(), pending.findCause(call.instance(), user, List.of(), ""));
     }
+  }
+
+  private Optional<Outcome> predicted(Impact impact, boolean isCertain) {
+    return observers.stream()
+        .flatMap(each -> each.predicted(onHost, impact, isCertain).stream())
+        .findFirst();
   }
 
   /** Returns what an apply would wait for on the host, once {@link #outcome} has planned. */
@@ -173,10 +179,10 @@ final class ModuleCheck<S extends Record, T> {
         && !module.onlyReads(call.spec())) {
       for (Step step : call.steps(impact.changes())) {
         if (step instanceof Step.Run(Command command) && written.neverChanges()) {
-          validations.addUnchanging(task, session, command);
+          observers.forEach(each -> each.unchanging(task, session, command));
         } else if (step instanceof Step.Run(Command command)) {
           pending.addUnplanned(call.instance(), command.arguments());
-          validations.addUnplanned(task, session, command.words());
+          observers.forEach(each -> each.unplanned(task, session, command.words()));
         }
       }
     }
@@ -194,7 +200,7 @@ final class ModuleCheck<S extends Record, T> {
           Outcome.unknownUntilApply("an earlier task may change its output")
               .because(ResultCause.Kind.EARLIER_TASK));
     }
-    if (validations.outdates(onHost)) {
+    if (observers.stream().anyMatch(each -> each.outdates(onHost))) {
       return Optional.of(
           Outcome.unknownUntilApply("an earlier task changes the files that it validates")
               .because(ResultCause.Kind.EARLIER_TASK));
@@ -243,13 +249,11 @@ final class ModuleCheck<S extends Record, T> {
     boolean checksHealth = task.withholding().checksHealth(call);
     Optional<Outcome> outdated = checksHealth ? Optional.empty() : outdatedQuery();
     if (outdated.isPresent()) {
-      if (validations.precedesApply()
-          && call.query() != Query.NONE
-          && !call.query().waitsForTurn()) {
-        // It predicts nothing, but shows whether a test passes before the run.
-        Reading<T> _ = onHost.probe();
-      }
-      return validations.answer(onHost).flatMap(this::ofAnswer).orElse(outdated.get());
+      return observers.stream()
+          .flatMap(each -> each.answer(onHost).stream())
+          .findFirst()
+          .flatMap(this::ofAnswer)
+          .orElse(outdated.get());
     }
     Reading<T> reading = onHost.probe();
     if (reading instanceof Reading.Observed<T>(T state)) {

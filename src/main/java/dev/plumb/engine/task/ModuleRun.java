@@ -234,7 +234,6 @@ final class ModuleRun<S extends Record, T> {
     if (after.get() instanceof Reading.Observed<T>(T state)) {
       recordApplied(before, state, changes);
       onHost.updateFacts();
-      recordForUndo(before, state, changes);
     }
     Outcome changed = changed(results, changes, before);
     return changed.failed() || isJob(results)
@@ -263,7 +262,7 @@ final class ModuleRun<S extends Record, T> {
       notification.stepsFailed(false);
       return stepsFailed(results, changes, before);
     }
-    after.filter(_ -> compares).ifPresent(state -> recordForUndo(before, state, changes));
+    after.filter(_ -> compares).ifPresent(state -> verified(before, state, changes));
     DriftTracker.Call done =
         new DriftTracker.Call(session, call, Map.of(), isJob(results) ? Findings.NONE : fetched());
     context.applied().succeeded(done, changes);
@@ -328,6 +327,7 @@ final class ModuleRun<S extends Record, T> {
     StepResults results =
         proposal.send(
             Optional.of(onHost.probed(before)),
+            onHost.probed(before)::undoScope,
             notification,
             steps -> lookahead.batch(call, steps, group(proposal, before), reprobes));
     isGrouped = results.grouped();
@@ -350,10 +350,7 @@ final class ModuleRun<S extends Record, T> {
   }
 
   private void recordApplied(T before, T after, List<Change> changes) {
-    context.services().verified(session, call);
-    if (context.applied().findsLeftovers()) {
-      host.coverage().changed(onHost.probed(after));
-    }
+    verified(before, after, changes);
     DriftTracker.Call found = DriftTracker.Call.of(session, call, after);
     PathObserver.Observed observed = context.applied().paths().take(session, call);
     context
@@ -371,9 +368,8 @@ final class ModuleRun<S extends Record, T> {
     context.applied().declareHandlers(found, notification.handlers(), turn.task()::stableValues);
   }
 
-  private void recordForUndo(T before, T after, List<Change> changes) {
-    DriftTracker.Owner owner = new DriftTracker.Owner(session, call.runAs());
-    context.undo().verified(owner, onHost.probed(before), changes, after);
+  private void verified(T before, T after, List<Change> changes) {
+    context.guards().forEach(each -> each.verified(onHost, before, after, changes));
   }
 
   private boolean isJob(StepResults results) {
@@ -475,8 +471,7 @@ final class ModuleRun<S extends Record, T> {
     @Override
     public boolean permits(ModuleCall<?, ?> call) {
       Turn early = task.turn(call, List.of());
-      return early.guards().allMatch(guard -> guard.allowsEarly(early))
-          && !task.context().interceptors().containsKey(task.host().name());
+      return early.guards().allMatch(guard -> guard.allowsEarly(early));
     }
 
     @Override

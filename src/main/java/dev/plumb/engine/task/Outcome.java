@@ -266,7 +266,7 @@ public record Outcome(
   }
 
   /** Returns whether only an apply shows how the task ends, even if it counts as no change. */
-  boolean isUnknown() {
+  public boolean isUnknown() {
     return status == Status.UNKNOWN || (status == Status.SKIPPED && open);
   }
 }

@@ -14,7 +14,7 @@ import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
-import dev.plumb.value.HostName;
+import dev.plumb.restore.UndoScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,10 +37,12 @@ public record Proposal(
    * Sends the steps with all their bookkeeping, unless an earlier request has had them.
    *
    * @param probed empty for a cluster module
+   * @param scope returns what an undo of the call restores
    * @param request adds what else the request is to carry
    */
   public StepResults send(
       Optional<ProbedCall<?, ?>> probed,
+      Supplier<UndoScope> scope,
       Notification notification,
       Function<CallSteps, Batch> request) {
     ModuleCall<?, ?> call = turn.call();
@@ -48,7 +50,17 @@ public record Proposal(
     StepResults results =
         turn.session()
             .takeEarlyResults(call)
-            .orElseGet(() -> sendNow(probed, notification.markers(), request.apply(steps)));
+            .orElseGet(() ->
+                sendNow(
+                    new ChangeRequest(
+                        turn,
+                        found.get(),
+                        probed,
+                        scope,
+                        notification.markers(),
+                        request.apply(steps),
+                        Batch.Frame.NONE),
+                    0));
     if (turn.session().isLocal() || call.instance().task().has(ModuleTrait.READS_LOCAL_FILES)) {
       turn.context().preparer().inputs().forgetLocalFiles();
     }
@@ -73,13 +85,11 @@ public record Proposal(
         : steps;
   }
 
-  private StepResults sendNow(
-      Optional<ProbedCall<?, ?>> probed, List<String> handlers, Batch batch) {
+  /** Passes a request through the features from one on, and then through the record. */
+  private StepResults sendNow(ChangeRequest request, int from) {
     TaskContext run = turn.context();
-    HostName host = turn.host().name();
-    DriftTracker.Call first = found.get();
-    Function<Batch.Frame, StepResults> recorded =
-        frame -> run.undo().send(host, first, probed, handlers, batch, frame, run.events()::warn);
-    return run.services().around(host, turn.session(), batch, handlers, recorded);
+    return from < run.guards().size()
+        ? run.guards().get(from).send(request, inner -> sendNow(inner, from + 1))
+        : run.applied().send(request.first(), request.batch(), request.frame(), run.events()::warn);
   }
 }

@@ -6,14 +6,10 @@ import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskExpressions;
-import dev.plumb.engine.services.ServiceWatch;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
-import dev.plumb.engine.undo.UndoRecorder;
-import dev.plumb.value.HostName;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The services of a run that its tasks use. */
@@ -31,10 +27,17 @@ public record TaskContext(
     PlanGuard plan,
     Optional<Confinement> confinement,
     DriftTracker applied,
-    UndoRecorder undo,
-    Validations validations,
-    ServiceWatch services,
-    Map<HostName, CallInterceptor> interceptors) {
+    boolean isSilent) {
+
+  /** Returns the first of the run's features that has a type. */
+  public <F> F feature(Class<F> type) {
+    for (Guard each : guards) {
+      if (type.isInstance(each)) {
+        return type.cast(each);
+      }
+    }
+    throw new IllegalStateException("must be attached: " + type.getName());
+  }
 
   /** Returns the same services for a task that no report has. */
   TaskContext silent() {
@@ -52,9 +55,6 @@ public record TaskContext(
         plan,
         confinement,
         applied,
-        undo,
-        validations,
-        services,
-        Map.of());
+        true);
   }
 }

@@ -11,7 +11,6 @@ import dev.plumb.engine.hook.Confinement;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.FileTextLoader;
-import dev.plumb.engine.undo.LastingChanges;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.restore.RestoreModule;
@@ -97,21 +96,7 @@ public final class TaskOutcomes {
       unknownCalls.addAll(
           on.knownTexts(on.task().args(), on.instance().loopVars(items.size() - 1, item.item())));
     }
-    if (on.context().applied().findsLeftovers()) {
-      boolean failed = outcome.status() == Status.FAILED || outcome.status() == Status.REFUSED;
-      on.host()
-          .coverage()
-          .unreached()
-          .itemEnded(
-              on.instance(),
-              prepared,
-              item.item(),
-              outcome.status() == Status.SKIPPED && !outcome.isUnknown(),
-              failed);
-      if (failed || outcome.status() == Status.CHANGED) {
-        on.host().differences().add(on.instance(), outcome.status().name());
-      }
-    }
+    on.context().guards().forEach(each -> each.itemEnded(on, prepared, item, outcome));
     events.declared(item);
     if (item instanceof PreparedTask.Item.Deferred) {
       Map<String, Value> vars = on.instance().loopVars(items.size() - 1, item.item());
@@ -146,9 +131,7 @@ public final class TaskOutcomes {
 
   /** Returns the combined outcome of the items. */
   public Outcome combined(PreparedTask prepared) {
-    if (on.context().applied().findsLeftovers()) {
-      on.host().coverage().unreached().taskEnded(on.instance(), prepared, items.size());
-    }
+    on.context().guards().forEach(each -> each.itemsEnded(on, prepared, items.size()));
     return prepared.looped()
         ? LoopOutcome.combine(items)
         : items.isEmpty() ? Outcome.skipped(Outcome.INTERRUPTED) : items.getFirst();
@@ -176,23 +159,6 @@ public final class TaskOutcomes {
     }
   }
 
-  private void noteLastingChange(Outcome end) {
-    LastingChanges lasting = on.context().undo().lasting();
-    if (lasting.awaits(on.host().name(), on.instance())) {
-      List<Outcome> all = Stream.concat(items.stream(), Stream.of(end)).toList();
-      lasting.ended(
-          on.host().name(),
-          on.instance(),
-          all.stream().flatMap(each -> each.changes().stream()).toList(),
-          all.stream()
-
-              // A command is refused after its start only if its outcome is unknown.
-              .filter(each -> each.status() == Status.CHANGED || each.status() == Status.REFUSED)
-              .map(Outcome::result)
-              .toList());
-    }
-  }
-
   /** Registers the result, and returns the outcome, or a failure if that is not possible. */
   Outcome register(Outcome outcome) {
     return on.instance().register(on.host().vars()).isEmpty()
@@ -201,7 +167,7 @@ public final class TaskOutcomes {
   }
 
   private void publish(Outcome outcome) {
-    noteLastingChange(outcome);
+    on.context().guards().forEach(each -> each.taskEnded(on, items, outcome));
     Outcome end = register(outcome);
     if (on.context().mode().check()) {
       on.host()

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Runs a task of a task module on one host, with its loop and retries. */
 public final class TaskRun {
@@ -108,10 +109,8 @@ public final class TaskRun {
   }
 
   private Outcome intercepted(Turn turn) {
-    CallInterceptor interceptor = context.interceptors().get(task.host().name());
-    return interceptor == null
-        ? runWithRetries(turn)
-        : interceptor.around(turn.call(), () -> runWithRetries(turn));
+    Supplier<Outcome> attempt = () -> runWithRetries(turn);
+    return turn.through(attempt, (guard, inner) -> () -> guard.intercept(turn, inner)).get();
   }
 
   /** Returns whether a file or variable may be missing only because a check leaves tasks out. */
@@ -141,12 +140,7 @@ public final class TaskRun {
               "Host is the control machine",
               "The task has a local connection, so it would shut down the control machine. Remove \"connection: local\" or \"delegate_to\", or use a command."));
     }
-    if (task.host().isWithheld(call)) {
-      return Outcome.skipped("an undo runs no build or migration");
-    }
-    if (task.host().isWithdrawn(call)) {
-      return Outcome.skipped("its service was stopped");
-    }
+
     return switch (call.module()) {
       case TaskModule<S, T> module -> {
         Notification notification = task.start(call);
@@ -159,7 +153,10 @@ public final class TaskRun {
             task.withholding()
                 .checkFirst(onHost)
                 .orElseGet(() -> checkOrApply(turn, onHost, notification));
-        Outcome outcome = InventoryUpdater.asInAnsible(found, task, call);
+        Outcome outcome =
+            turn.through(
+                InventoryUpdater.asInAnsible(found, task, call),
+                (guard, last) -> guard.found(turn, last));
         if (!task.checks()) {
           discardOutdated(call, outcome);
         }

@@ -1,17 +1,11 @@
 package dev.plumb.engine.task;
 
-import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.PassedTests;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.PlayHandlers;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.TaskModule;
-import dev.plumb.module.internal.ChangesNothing;
-import dev.plumb.project.playbook.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,19 +31,6 @@ public final class TestRun {
     this.handlers = task.handlers();
     this.hosts = task.hosts();
     this.inputs = prepared.dependence().taskVars();
-  }
-
-  /** Returns whether a call only reads or waits, by its module or by the playbook's word. */
-  public static <S extends Record, T> boolean onlyReads(ModuleCall<S, T> call) {
-    Task task = call.instance().task();
-    return call.hasReadOnlyModule()
-        || call.query() != Query.NONE
-        || call.module() instanceof ChangesNothing
-        || (call.spec() instanceof ChangesNothing.ByArguments spec && spec.changesNothing())
-        || (task.neverChanges()
-            && (task.has(ModuleTrait.TAKES_COMMAND_LINE)
-                || !DriftTracker.mayManage(call.footprint())))
-        || (call.module() instanceof TaskModule<S, T> module && module.onlyReads(call.spec()));
   }
 
   /** Returns a digest of what a call asks. The spec of an assertion has its answer. */

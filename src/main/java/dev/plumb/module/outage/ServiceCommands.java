@@ -3,13 +3,16 @@ package dev.plumb.module.outage;
 import dev.plumb.module.outage.ServiceStatus.Kind;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
+import dev.plumb.state.Probe;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The commands that list the services of a host, read a log, and start one. None of them fails. */
 public final class ServiceCommands {
@@ -44,6 +47,9 @@ public final class ServiceCommands {
       ShellScript.of(ServiceCommands.class, "service-log.sh")
           .with("LOG_LINES", Integer.toString(LOG_LINES));
   private static final ShellScript START = ShellScript.of(ServiceCommands.class, "start-again.sh");
+
+  private static final ShellScript PATHS =
+      ShellScript.of(ServiceCommands.class, "service-paths.sh");
 
   private ServiceCommands() {}
 
@@ -167,6 +173,25 @@ public final class ServiceCommands {
                     ? List.of(service.name())
                     : List.of()))
         .withTimeout(TIMEOUT);
+  }
+
+  /** Returns a probe of the paths that units of the system and containers name, by their titles. */
+  public static Probe<Map<String, Set<String>>> paths(Collection<ServiceStatus> services) {
+    String[] names =
+        services.stream()
+            .filter(each -> each.user().isEmpty())
+            .limit(MAX_LISTED)
+            .map(each -> (each.kind() == Kind.UNIT ? "" : "/") + each.name())
+            .toArray(String[]::new);
+    return Probe.output(PATHS.command(names).withTimeout(TIMEOUT).unshared())
+        .map(text ->
+            text.lines()
+                .map(line -> line.split(" ", 2))
+                .filter(words -> words.length == 2)
+                .collect(
+                    Collectors.groupingBy(
+                        words -> words[0].replaceFirst("^/", "container "),
+                        Collectors.mapping(words -> words[1], Collectors.toSet()))));
   }
 
   public static Command start(ServiceStatus service, long since) {

@@ -4,6 +4,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.outage.ServiceStatus.Kind;
+import dev.plumb.shell.Restarts;
 import dev.plumb.shell.SimpleCommand;
 import java.util.Collections;
 import java.util.HashSet;
@@ -20,16 +21,7 @@ import java.util.regex.Pattern;
  */
 public record ServiceOrder(Kind kind, boolean starts, Set<String> words, boolean isVerified) {
 
-  private static final Set<String> STARTS =
-      Set.of(
-          "start",
-          "restart",
-          "reload",
-          "force-reload",
-          "try-restart",
-          "reload-or-restart",
-          "try-reload-or-restart",
-          "systemd-run");
+  private static final Set<String> STARTS = Set.of("start", "systemd-run");
   private static final Set<String> STOPS =
       Set.of("stop", "kill", "pkill", "killall", "quit", "remove", "purge");
   private static final Set<String> STARTS_CONTAINER = Set.of("up", "--detach", "-d");
@@ -67,6 +59,7 @@ public record ServiceOrder(Kind kind, boolean starts, Set<String> words, boolean
       String word = path.substring(path.lastIndexOf('/') + 1);
       boolean starts =
           STARTS.contains(word)
+              || Restarts.isVerb(word)
               || (isNow && word.equals("enable"))
               || (isDocker && STARTS_CONTAINER.contains(word));
       if (starts

@@ -18,9 +18,9 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
+import dev.plumb.prune.OtherPlaybook;
+import dev.plumb.prune.UndeclaredThings;
 import dev.plumb.remote.UnreachableException;
-import dev.plumb.reversal.OtherPlaybook;
-import dev.plumb.reversal.UndeclaredThings;
 import dev.plumb.tool.adopt.CheckedHost.Call;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
@@ -100,10 +100,10 @@ public final class Adoption {
     return RunHooks.NONE
         .observing(this::ended)
         .withGuard(new Observer())
-        .followedBy(check -> {
+        .setUpBy(check -> {
           run = check;
           facts = reach == CheckReach.AS_IN_APPLY ? new OtherFacts(check, request.host()) : null;
-          return UndeclaredThings.search(check, others, listsUsual, found -> atEnd(check, found));
+          UndeclaredThings.search(check, others, listsUsual, found -> atEnd(check, found));
         });
   }
 

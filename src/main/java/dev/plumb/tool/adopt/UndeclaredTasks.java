@@ -2,13 +2,13 @@ package dev.plumb.tool.adopt;
 
 import dev.plumb.change.Change;
 import dev.plumb.engine.event.Status;
-import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
+import dev.plumb.prune.UndeclaredThings;
+import dev.plumb.prune.leftover.Candidate;
 import dev.plumb.remote.RunAs;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.place.Addition;
-import dev.plumb.reversal.UndeclaredThings;
 import dev.plumb.tool.adopt.CheckedHost.Call;
 import dev.plumb.value.Content;
 import dev.plumb.value.Redaction;

@@ -42,7 +42,7 @@ public final class Lint {
       Set.of("yes", "no", "true", "false", "always", "on_create");
 
   private static final Set<String> READ_BY_PLUMB =
-      Set.of("plumb_exclusive", "plumb_isolate_failures");
+      Set.of("plumb_exclusive", "plumb_kind", "plumb_isolate_failures");
 
   private static final Pattern TYPOGRAPHIC =
       Pattern.compile("[\u201C\u201D\u201E].*[\u201C\u201D]|[\u2018\u2019\u201A].*[\u2018\u2019]");

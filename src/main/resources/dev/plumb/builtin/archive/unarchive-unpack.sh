@@ -9,7 +9,6 @@
 # include remote/place.sh
 # include remote/merge.sh
 # include remote/untar.sh
-# include restore/save-replaced.sh
 # include unarchive-functions.sh
 met() {
   directory=${1#/proc/self/fd/4/}
@@ -103,7 +102,7 @@ done <../modes >../locked
 set +f
 IFS=$space
 exec 4<.
-cd -P /proc/self/fd/6 && save_replaced || exit
+cd -P /proc/self/fd/6 || exit
 ( umask 077; make_state "$state_dir" && true >"$moving" ) || exit
 sync -- "$moving" 2>/dev/null
 merge /proc/self/fd/4/

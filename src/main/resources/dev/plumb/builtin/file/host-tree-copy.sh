@@ -6,7 +6,6 @@
 # include remote/copy-tree.sh
 # include remote/place.sh
 # include remote/merge.sh
-# include restore/save-replaced.sh
 own() { [ -z "$owner$group" ] || chown "$@" -- "$owner${group:+:$group}" . || exit; }
 links=
 # shellcheck disable=SC2154 # set by the caller
@@ -40,11 +39,7 @@ if [ -z "$force" ]; then
   done 6<&6
 fi
 exec 4<.
-cd -P /proc/self/fd/6 && save_replaced || exit
-# What the source lacks gets the owner too.
-[ -z "$PLUMB_SAVE" ] || [ -z "$owner$group" ] ||
-  find . -mindepth 1 '(' -name '.plumb-*' -o -name '*[[:cntrl:]]*' ')' -prune -o '(' ${owner:+! -user "$owner" -o} ${group:+! -group "$group" -o} -name '' ')' -print |
-  sed 's/^/x /' | save_entries || exit
+cd -P /proc/self/fd/6 || exit
 merge /proc/self/fd/4/
 own -hR
 [ -z "$mode" ] || chmod -- "$mode" .
