@@ -110,6 +110,7 @@ class SelectiveUndoLabTest {
         """
         - {copy: {dest: @shop, content: "exec sleep ${v}d"}, register: code, notify: restart}
         - {name: migrate, shell: 'echo ${v} >@schema', when: code.changed}
+        - meta: flush_handlers
         - authorized_key:
             user: NAME
             key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl
@@ -123,6 +124,7 @@ class SelectiveUndoLabTest {
 
     assertThat(state("agent")).as(shown).isEqualTo("active");
     assertThat(sh("xargs -0 </proc/$(systemctl show --value -p MainPID NAME-shop)/cmdline"))
+        .as(shown)
         .isEqualTo("sleep 2d");
     assertThat(sh("cat /home/NAME/.ssh/authorized_keys")).isEmpty();
   }
@@ -188,12 +190,13 @@ class SelectiveUndoLabTest {
         curl -fs --retry 20 --retry-all-errors --retry-delay 1 127.0.0.1:81
         """);
     declare("- service: {name: NAME-shop, state: stopped, enabled: false}", "");
-    Path health =
-        Files.writeString(
-            site.resolveSibling("health.yml"),
-            "- {hosts: all, gather_facts: false, tasks: [web_health: {}]}");
+    Files.writeString(site.resolveSibling("plumb.yml"), "health: health.yml");
+    Files.writeString(site.resolveSibling("health.yml"), "- {hosts: all, tasks: [web_health: {}]}");
+    String inventory = LabHosts.inventory().toString();
 
-    apply(0, 1, "--limit=node1", "--health", health.toString());
+    LabHosts.launch(
+            site.getParent(), "apply", "site.yml", "--safe", "--limit=node1", "-i", inventory)
+        .endedWith(0);
 
     assertThat(state("shop")).isEqualTo("inactive");
   }
