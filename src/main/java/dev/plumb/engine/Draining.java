@@ -102,10 +102,26 @@ public final class Draining {
   private static boolean mayRestart(TaskInstance instance, HostRun host) {
     return !isDelegated(instance.task())
         && (!instance.task().notifies().isEmpty()
-            || host.prepared().ahead(instance, Set.of()).items().stream()
-                .anyMatch(item ->
-                    item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                        && TaskKind.of(call) == TaskKind.REPEATABLE));
+            || kinds(instance, host).anyMatch(TaskKind.REPEATABLE::equals));
+  }
+
+  private static Stream<TaskKind> kinds(TaskInstance instance, HostRun host) {
+    return host.prepared().ahead(instance, Set.of()).items().stream()
+        .flatMap(item ->
+            item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                ? Stream.of(TaskKind.of(call))
+                : Stream.empty());
+  }
+
+  /** Returns a handler that may drain a host before its restart, and that no undo repeats. */
+  public static Optional<TaskInstance> undeclaredAmong(List<TaskInstance> handlers, HostRun host) {
+    return handlers.reversed().stream()
+        .dropWhile(each -> !mayRestart(each, host))
+        .filter(each -> mayReachBalancer(each) && !isDeclared(each))
+        .filter(each ->
+            kinds(each, host)
+                .noneMatch(kind -> kind == TaskKind.REPEATABLE || kind == TaskKind.READ_ONLY))
+        .findFirst();
   }
 
   /** Returns the delegated steps among some that a host has missed since it was taken out. */

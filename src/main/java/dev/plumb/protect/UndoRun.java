@@ -3,11 +3,13 @@ package dev.plumb.protect;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.Draining;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.hook.RunOwner;
+import dev.plumb.engine.prepare.TaskKind;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Task;
@@ -80,7 +82,9 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
       List<PlayRun> plays = plan.hasHandlers() ? playsWithHandlers() : playsWithBatches(work);
       Optional<Diagnostic> obstacle =
           plan.hasHandlers()
-              ? otherInventory(undo, plan).or(() -> missingVariables(undo.run(), work, plays))
+              ? otherInventory(undo, plan)
+                  .or(() -> missingVariables(undo.run(), work, plays))
+                  .or(() -> undo.partial() ? Optional.empty() : undeclaredDrain(work, plays))
               : Optional.empty();
       if (obstacle.isPresent()) {
         plan.refuseHandlers(obstacle.get());
@@ -173,6 +177,32 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                 "Variable missing",
                 "The handlers may use these variables of the run, whose values the hosts have not kept. Nothing was changed. Give them again with -e:\n    "
                     + String.join(", ", names)));
+  }
+
+  /** Without such a handler, the restart would lose the requests of clients. */
+  private Optional<Diagnostic> undeclaredDrain(List<Restorations.Work> work, List<PlayRun> plays) {
+    Restorations.of(run).findHandlers(work, plays, _ -> {});
+    return work.stream()
+        .flatMap(each ->
+            each.due().stream()
+                .map(Restorations.Due::play)
+                .distinct()
+                .flatMap(play ->
+                    Draining.undeclaredAmong(
+                        play.handlers().all().stream()
+                            .filter(handler ->
+                                each.due().stream()
+                                    .anyMatch(due -> due.handler().equals(handler.task())))
+                            .toList(),
+                        each.host())
+                        .stream()))
+        .findFirst()
+        .map(handler ->
+            Diagnostic.error(
+                "Handler cannot be repeated",
+                handler.task().location().place().withoutText(),
+                "\"%s\" may take the host out of a balancer before its restart. Nothing was changed. If an undo may repeat it, give it and the handler that returns the host:\n    vars: {%s: repeatable}\nTo restart without them, add --partial."
+                    .formatted(handler.task().name(), TaskKind.VARIABLE)));
   }
 
   /** Returns the words in a handler, and in the variables that these name. */

@@ -7,10 +7,9 @@ import java.util.stream.Collectors;
 /** Recognizes a line of shell that only restarts or reloads programs. In doubt, it does more. */
 public final class Restarts {
 
-  private static final String VERB =
-      "(try-|force-|cond|phased-|daemon-)?(restart|reload|reload-or-restart)|graceful";
   private static final Pattern RENEWAL =
-      Pattern.compile("(try-|force-)?(restart|reload|reload-or-restart)");
+      Pattern.compile("(try-|force-|cond|phased-)?(restart|reload|reload-or-restart)|graceful");
+  private static final String VERB = RENEWAL + "|daemon-reload";
   private static final String WORDS = "( \\S+)*";
 
   /** Each begins with the name of its program. */

@@ -102,6 +102,24 @@ class TaskKindsTest extends TeamFixture {
   }
 
   @Test
+  void restartsNoHostWithoutTheUndeclaredHandlerThatDrainsIt() {
+    sh("printf '#!/bin/sh\\necho $1 >>~log' >~appctl; chmod +x ~appctl");
+    String out =
+        "- {name: leave, command: '~appctl out ${inventory_hostname}', delegate_to: localhost, listen: deploy}\n";
+    String restart = "- {name: load, command: ~appctl restart, listen: deploy}\n";
+    declareWith(out + restart, "{" + CODE + ", notify: deploy}");
+    deploy(0, "good");
+    deploy(0, "next");
+
+    assertThat(plumb(6, "undo last")).contains("\"leave\" may take the host out of a balancer");
+    assertThat(file("code")).hasContent("next");
+
+    declareWith(restart + out, "{" + CODE + ", notify: deploy}");
+    plumb(0, "undo last");
+    assertThat(file("code")).hasContent("good");
+  }
+
+  @Test
   void storesNoSecretAmongTheValues() {
     declareWith(
         "- {name: a, shell: ': ${v}a >~log', no_log: true, %s}\n- {name: b, shell: ': ${v}b >~log', %<s}"

@@ -199,7 +199,7 @@ class OutagesLabTest {
 
     assertThat(apply.endedWith(3).out())
         .contains(
-            "node2 is partly undone. What remains: mailer.service is down; shop.service is down; \"edit\" (shell)",
+            "mailer.service on node2 is down.",
             "shop.service on node2 is down. Remove the cause, then run there: systemctl restart shop.service");
   }
 

@@ -27,11 +27,11 @@ class RollingReleaseLabTest {
           - copy: {dest: '/srv/shop/${release}/${page}', content: '${release}'}
           - {file: {path: /srv/shop/current, src: '${release}', state: link}, notify: deploy}
         handlers:
-          - {name: take out, command: 'sh /srv/shop/set ${inventory_hostname} drain', delegate_to: node0, listen: deploy}
+          - {name: take out, command: 'sh /srv/shop/set ${inventory_hostname} drain', delegate_to: node0, listen: deploy, vars: {plumb_kind: repeatable}}
           - {name: restart, service: {name: shop, state: restarted}, listen: deploy}
           - {name: listens, wait_for: {port: 8080}, listen: deploy}
           - {name: answers, uri: {url: 'http://127.0.0.1:8080/page'}, listen: deploy}
-          - {name: put back, command: 'sh /srv/shop/set ${inventory_hostname} ready', delegate_to: node0, listen: deploy}
+          - {name: put back, command: 'sh /srv/shop/set ${inventory_hostname} ready', delegate_to: node0, listen: deploy, vars: {plumb_kind: repeatable}}
       """;
 
   /** It has no test, so only plumb's own checks can keep a bad release from the client. */
@@ -41,14 +41,14 @@ class RollingReleaseLabTest {
         serial: 1
         gather_facts: false
         pre_tasks:
-          - {name: drain in haproxy, command: 'sh /srv/shop/set ${inventory_hostname} drain', delegate_to: node0}
+          - {name: drain in haproxy, command: 'sh /srv/shop/set ${inventory_hostname} drain', delegate_to: node0, vars: {plumb_kind: repeatable}}
         tasks:
           - copy: {dest: /srv/shop/current/page, content: '${release}'}
           - copy: {dest: /run/systemd/system/shop.service, content: "[Service]\\nWorkingDirectory=/srv/shop/current\\nExecStart=timeout ${life} python3 -m http.server 8080\\n"}
           - service: {name: shop, state: restarted}
           - wait_for: {port: 8080}
         post_tasks:
-          - {name: enable in haproxy, command: 'sh /srv/shop/set ${inventory_hostname} ready', delegate_to: node0}
+          - {name: enable in haproxy, command: 'sh /srv/shop/set ${inventory_hostname} ready', delegate_to: node0, vars: {plumb_kind: repeatable}}
       """;
 
   @TempDir Path project;

@@ -3,8 +3,8 @@ package dev.plumb.engine.task;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.handler.PlayHandlers;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.prepare.TaskKind;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.ResourceUse;
@@ -74,8 +74,7 @@ final class RollingRepair {
 
   /** Returns whether a call only reads or waits. */
   static boolean observes(ModuleCall<?, ?> call) {
-    return call.query() != Query.NONE
-        || call.hasReadOnlyModule()
+    return TaskKind.of(call) == TaskKind.READ_ONLY
         || (!mayRestart(call) && call.footprint().paths().stream().noneMatch(PathUse::changes));
   }
 

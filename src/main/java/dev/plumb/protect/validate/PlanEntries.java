@@ -4,14 +4,13 @@ import dev.plumb.change.Change;
 import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.Query;
+import dev.plumb.engine.prepare.TaskKind;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
-import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.protect.validate.ViewEntry.Edit;
 import dev.plumb.protect.validate.ViewEntry.Gap;
@@ -184,13 +183,9 @@ final class PlanEntries {
             || call.module() instanceof OpaqueModule
             || (footprint.reach() == Footprint.Reach.OTHER_FILES
                 && footprint.resources().stream().noneMatch(ResourceUse::manages));
-    return isOpen && !onlyReads(call) && !Housekeeping.isAll(impact.changes());
-  }
-
-  private static <S extends Record, T> boolean onlyReads(ModuleCall<S, T> call) {
-    return call.hasReadOnlyModule()
-        || call.query() != Query.NONE
-        || (call.module() instanceof TaskModule<S, T> module && module.onlyReads(call.spec()));
+    return isOpen
+        && TaskKind.of(call) != TaskKind.READ_ONLY
+        && !Housekeeping.isAll(impact.changes());
   }
 
   /** systemd makes the runtime directory of a unit before the unit reads its files. */
