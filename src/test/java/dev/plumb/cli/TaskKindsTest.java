@@ -87,6 +87,31 @@ class TaskKindsTest extends TeamFixture {
     assertThat(file("log")).hasContent("good1\ngood2\nbad\ngood2\nworse\ngood2\ngood3\ngood2");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        CODE,
+        "file: {path: ~current, src: '~${v}', state: link, force: true}",
+        "git: {repo: ~repo, dest: ~app, version: '${v}'}"
+      })
+  void repeatsNoValuesOfAnOlderReleaseThanTheRestoredOne(String release) {
+    sh(
+        "git init -q ~repo; cd ~repo; for v in 1 2 3; do git commit -qm $v --allow-empty; git tag v$v; done");
+    declareWith(
+        "- {name: stamp, shell: 'echo ${v} >>~log', " + REPEATABLE + "}",
+        "{" + release + ", notify: stamp}");
+    deploy(0, "v1");
+    deploy(0, "v2");
+    plumb(0, "undo last");
+    plumb(0, "apply site.yml --keep-undo 0 -e v=v2");
+    plumb(0, "apply site.yml --keep-undo 0 -e v=v3");
+    deploy(0, "v1");
+
+    assertThat(plumb(0, "undo last")).contains("Commands not repeated");
+
+    assertThat(file("log")).hasContent("v1\nv2\nv1\nv2\nv3\nv1");
+  }
+
   @Test
   void leavesACommandPendingIfNoGoodApplyHasItsValues() {
     sh("printf good >~code");

@@ -212,6 +212,22 @@ class ContainerUndoLabTest {
   }
 
   @Test
+  void runsComposeAfterAFailedTestBesideAnUndeclaredCommand() throws IOException {
+    String up =
+        """
+        - command: {cmd: docker compose up -d --build, chdir: /srv/shop}
+        - command: docker exec shop-web-1 sh -c 'test $A = 1'
+          changed_when: false
+        """;
+    apply(project("good", "") + file("web.env", "A=1") + up).endedWith(0);
+
+    String shown =
+        apply(project("good", "") + file("web.env", "A=2") + up, "--safe").endedWith(3).out();
+
+    assertThat(output(HOST, "docker exec shop-web-1 sh -c 'echo $A'")).as(shown).isEqualTo("1");
+  }
+
+  @Test
   void bringsAProjectBackWhoseTaskHasFailed() throws IOException {
     String up =
         file("web.env", "A=1")

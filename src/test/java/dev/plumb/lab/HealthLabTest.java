@@ -185,7 +185,10 @@ class HealthLabTest {
     String out =
         safely(
             3,
-            "- command: 'true'\n" + write("/srv/health/nginx.conf", text) + "- command: " + reload);
+            "- command: touch /run/built\n"
+                + write("/srv/health/nginx.conf", text)
+                + "- command: "
+                + reload);
 
     assertThat(output(HOST, "cat /srv/health/nginx.conf"))
         .as(out)

@@ -160,7 +160,7 @@ class SafeApplyLabTest {
   void namesTheFailedRunWhoseFileAPendingHandlerLoads() throws IOException {
     Files.writeString(
         project.resolve("site.yml"),
-        SITE + "    - command: 'true'\n    - command: test -e /run/till/mirror\n");
+        SITE + "    - command: touch /run/built\n    - command: test -e /run/till/mirror\n");
     plumb("apply site.yml --safe").endedWith(3);
     output(HOST, "touch /run/till/mirror");
 

@@ -147,6 +147,41 @@ class SelectiveUndoLabTest {
   }
 
   @Test
+  void keepsADenialOfSshdWithItsPendingHandler() throws IOException {
+    declare(
+        """
+        - {copy: {dest: /etc/ssh/sshd_config.d/NAME.conf, content: 'DenyUsers user${v}'}, notify: load}
+        - copy: {dest: @page, content: '${v}'}
+        - {fail: {}, when: v == '2'}
+        """,
+        "- {name: load, service: {name: ssh, state: reloaded}}");
+    apply(0, 1);
+
+    apply(3, 2);
+
+    assertThat(sh("cat @page /etc/ssh/sshd_config.d/NAME.conf")).isEqualTo("1DenyUsers user2");
+    sh("grep -rq load /var/lib/plumb/handlers || ls /var/lib/plumb/handlers/* | grep load");
+  }
+
+  @Test
+  void mendsOneOfTheServicesOfALoop() throws IOException {
+    declare(
+        """
+        - {shell: 'echo ${v} >>@deploys'}
+        - copy: {dest: '@${item}', content: "exec sleep ${(item + v == 'agent2')?then('often', v + 'd')}"}
+          loop: [shop, agent]
+          notify: restart
+        """,
+        "- {name: restart, service: {name: 'NAME-${item}', state: restarted}, loop: [shop, agent]}");
+    apply(0, 1);
+
+    String shown = apply(3, 2);
+
+    assertThat(state("agent")).as(shown).isEqualTo("active");
+    assertThat(sh("cat @shop")).as(shown).isEqualTo("exec sleep 2d");
+  }
+
+  @Test
   void keepsARotatedPasswordAfterAnUnrelatedFailure() throws IOException {
     declare(
         """

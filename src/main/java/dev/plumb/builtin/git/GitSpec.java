@@ -201,4 +201,9 @@ record GitSpec(
   public void stateEffects(StatedEffects effects) {
     effects.removesIf(force && effects.has("changed files"), "the local changes in " + dest);
   }
+
+  @Override
+  public String commit(Object state) {
+    return state instanceof GitState.Checkout checkout ? checkout.commit() : "";
+  }
 }

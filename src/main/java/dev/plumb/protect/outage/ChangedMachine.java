@@ -568,23 +568,20 @@ public final class ChangedMachine {
   }
 
   /** Returns whether it had containers of compose, which no redo could make again. */
-  synchronized boolean hasComposed() {
+  synchronized List<ServiceStatus> composed(Predicate<String> titles) {
     return before().stream()
         .flatMap(list -> list.services().values().stream())
-        .anyMatch(each -> each.isUp() && !each.composeUp().isEmpty());
+        .filter(each -> each.isUp() && !each.composeUp().isEmpty() && titles.test(each.title()))
+        .toList();
   }
 
   /**
    * Brings the containers back that a command has replaced, once their compose files are restored.
    */
-  public synchronized void composeAgain() {
+  synchronized void composeAgain(Predicate<String> titles) {
     before()
-        .ifPresent(list ->
-            send(
-                list.services().values().stream()
-                    .filter(each -> each.isUp() && !each.composeUp().isEmpty())
-                    .toList(),
-                each -> ServiceCommands.compose(each, list.time())));
+        .ifPresent(
+            list -> send(composed(titles), each -> ServiceCommands.compose(each, list.time())));
   }
 
   private void send(List<ServiceStatus> services, Function<ServiceStatus, Command> command) {

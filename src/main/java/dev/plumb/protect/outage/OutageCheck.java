@@ -308,8 +308,9 @@ public final class OutageCheck implements Feature, HostCheck {
             .anyMatch(each -> !each.ranBefore());
   }
 
-  public boolean hasComposed(HostName host) {
-    return services.changedBy(List.of(host)).stream().anyMatch(ChangedMachine::hasComposed);
+  public boolean hasComposed(HostName host, Predicate<String> titles) {
+    return services.changedBy(List.of(host)).stream()
+        .anyMatch(machine -> !machine.composed(titles).isEmpty());
   }
 
   /** Notes an undo. A machine that others have changed too keeps what their tasks have stopped. */
@@ -327,13 +328,21 @@ public final class OutageCheck implements Feature, HostCheck {
   }
 
   /** Brings the former containers of some hosts back, although the new ones may run. */
-  public void composeAgain(List<HostRun> hosts) {
+  public void composeAgain(Map<HostRun, Predicate<String>> titles) {
+    List<HostRun> hosts = List.copyOf(titles.keySet());
     List<ChangedMachine> machines =
         services.changedBy(EngineRun.names(hosts)).stream()
             .filter(machine -> isReachable(machine) && !context.interruption().isRequested())
             .filter(machine -> hosts.containsAll(hosts(machine.changers())))
             .toList();
-    context.executor().runUntilBlocked(machines, ChangedMachine::composeAgain);
+    context
+        .executor()
+        .runUntilBlocked(
+            machines,
+            machine ->
+                machine.composeAgain(title ->
+                    hosts(machine.changers()).stream()
+                        .anyMatch(host -> titles.getOrDefault(host, _ -> false).test(title))));
   }
 
   /** Starts the services that an undo has left down, and finds out which are back. */

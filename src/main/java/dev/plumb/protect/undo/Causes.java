@@ -41,20 +41,13 @@ final class Causes {
         earlier(change).forEach(cause -> own.addAll(of(cause)));
       }
       if (own.isEmpty()) {
-        own.addAll(
-            near(
-                change,
-                (service, path) ->
-                    PathHistory.parents(path)
-                        .filter(above -> above.lastIndexOf('/') > 0)
-                        .anyMatch(service.paths()::contains)));
-      }
-      if (own.isEmpty()) {
-        own.addAll(
-            near(
-                change,
-                (service, path) ->
-                    !Collections.disjoint(service.status().names(), List.of(path.split("[/.]")))));
+        own.addAll(near(change));
+      } else if (!change.paths.isEmpty() && made.of(change.task).size() > 1) {
+        // The handlers and the result of a loop belong to all its items, but a file to its service.
+        Stream.of(named(change), near(change))
+            .filter(some -> !Collections.disjoint(some, own))
+            .findFirst()
+            .ifPresent(own::retainAll);
       }
     }
   }
@@ -106,6 +99,22 @@ final class Causes {
                 || service.paths().stream()
                     .anyMatch(path -> replaced.stream().anyMatch((path + "/")::startsWith)))
         .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private List<KnownService> near(MadeChange change) {
+    List<KnownService> above =
+        near(
+            change,
+            (service, path) ->
+                PathHistory.parents(path)
+                    .filter(parent -> parent.lastIndexOf('/') > 0)
+                    .anyMatch(service.paths()::contains));
+    return above.isEmpty()
+        ? near(
+            change,
+            (service, path) ->
+                !Collections.disjoint(service.status().names(), List.of(path.split("[/.]"))))
+        : above;
   }
 
   private List<KnownService> near(MadeChange change, BiPredicate<KnownService, String> test) {

@@ -262,7 +262,7 @@ public final class FailureUndo {
           !damage.others().isEmpty()
               && regressions.of(host).map(Regressions.Regression::isCertain).orElse(true);
       return next.map(each ->
-          isCertain && each.is(Selection.Extent.WHOLE) && outages.hasComposed(host.name())
+          isCertain && outages.hasComposed(host.name(), choice.titles(each))
               ? each.with(false, Selection.Extent.ON_TRIAL)
               : each);
     }
@@ -366,18 +366,19 @@ public final class FailureUndo {
       return;
     }
     // A container that runs may be the cause of a wrong answer, but hardly of another outage.
-    List<HostRun> composed = new ArrayList<>();
+    Map<HostRun, Predicate<String>> composed = new HashMap<>();
     chosen.forEach((host, selection) -> {
-      if (selection.is(Selection.Extent.WHOLE)
-          && !selection.is(Selection.Extent.ON_TRIAL)
+      if (!selection.is(Selection.Extent.ON_TRIAL)
           && (!damage(host).others().isEmpty() || !host.tests().failure().isEmpty())) {
-        composed.add(host);
+        composed.put(host, choice(host).titles(selection));
       }
     });
     UndoAttempt attempt = new UndoAttempt(Restorations.of(run), chosen, earlier, round);
     attempt.run(
         hosts -> {
-          outages.composeAgain(composed.stream().filter(hosts::contains).toList());
+          outages.composeAgain(composed);
+          // Their redo, which looks again, leaves the containers alone.
+          composed.clear();
           look.accept(hosts);
         },
         host -> {

@@ -12,7 +12,6 @@ import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
-import dev.plumb.restore.FormerFile;
 import dev.plumb.restore.RepeatedCommand;
 import dev.plumb.restore.Restoration;
 import dev.plumb.restore.Thing;
@@ -24,7 +23,6 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +41,7 @@ import java.util.stream.Stream;
  * An undo repeats those, since the variables of its own run name the bad release. Thread-safe.
  *
  * <p>Each line of format 1 of a file in "values" has the format, the ID of a run, the command, and
- * digests of some things that the run has changed.
+ * digests of some things that the run has changed. After "=" comes a digest of what it has left.
  */
 final class LastGoodValues {
 
@@ -102,6 +100,10 @@ final class LastGoodValues {
     return Bytes.utf8(text).sha256().hex().substring(0, 8);
   }
 
+  private static String subject(String name, String state) {
+    return digest(name) + "=" + (state.isEmpty() ? "" : digest(state));
+  }
+
   void add(DriftTracker.Owner owner, HostName host, RepeatedCommand command) {
     if (!command.key().isEmpty()) {
       own.add(new Own(owner, host, command));
@@ -120,14 +122,17 @@ final class LastGoodValues {
           .ifPresent(host -> {
             List<String> subjects =
                 HostChanges.of(host).all.stream()
-                    .filter(change -> change.isRestorable && change.kind != TaskKind.REPEATABLE)
+                    .filter(change ->
+                        !change.isCommand && !change.isVoid && change.kind != TaskKind.REPEATABLE)
                     .flatMap(change ->
                         Stream.concat(
-                            change.paths.stream().map(use -> use.path().value()),
-                            change.things.stream()))
+                                Stream.concat(
+                                    change.left.keySet().stream(),
+                                    change.paths.stream().map(use -> use.path().value())),
+                                change.things.stream())
+                            .map(name -> subject(name, change.left.getOrDefault(name, ""))))
                     .distinct()
                     .limit(MAX_SUBJECTS)
-                    .map(LastGoodValues::digest)
                     .toList();
             lines
                 .computeIfAbsent(each.owner(), _ -> new ArrayList<>())
@@ -166,14 +171,14 @@ final class LastGoodValues {
       SavedRun undone, DriftTracker.Owner owner, String key, List<RestoreCall> restored) {
     Set<String> subjects =
         restored.stream()
-            .flatMap(call ->
-                switch (call.item()) {
-                  case FormerFile file ->
-                      Stream.concat(Stream.of(file.path()), PathHistory.parents(file.path()));
-                  case Restoration.OfThing(Thing thing, _) -> Stream.of(thing.id());
-                  case Restoration.Refusal _ -> Stream.<String>empty();
-                })
-            .map(LastGoodValues::digest)
+            .flatMap(call -> MadeChange.states(call.item()).entrySet().stream())
+            .flatMap(each ->
+                Stream.concat(
+                    Stream.of(subject(each.getKey(), each.getValue())),
+                    Stream.of(each.getKey())
+                        .filter(name -> name.startsWith("/"))
+                        .flatMap(PathHistory::parents)
+                        .map(parent -> subject(parent, ""))))
             .collect(Collectors.toSet());
     List<Entry> earlier =
         read(undone, owner).stream()
@@ -182,13 +187,29 @@ final class LastGoodValues {
             .toList();
     Set<Command> related =
         earlier.stream()
-            .filter(each -> !Collections.disjoint(each.subjects(), subjects))
+            .filter(each -> fits(each.subjects(), subjects))
             .map(each -> each.command().command())
             .collect(Collectors.toSet());
     return earlier.reversed().stream()
         .map(Entry::command)
         .filter(each -> related.contains(each.command()))
         .findFirst();
+  }
+
+  /** An apply that stored no values may have come between, and have left another release. */
+  private static boolean fits(List<String> stored, Set<String> restored) {
+    boolean shares = false;
+    boolean differs = false;
+    for (String left : stored) {
+      String name = left.substring(0, left.indexOf('=') + 1);
+      if (!left.equals(name) && restored.contains(left)) {
+        return true;
+      }
+      boolean isRestored = restored.stream().anyMatch(each -> each.startsWith(name));
+      shares |= isRestored;
+      differs |= isRestored && !left.equals(name) && !restored.contains(name);
+    }
+    return shares && !differs;
   }
 
   /** What cannot be read is not known, so that its task stays pending. */

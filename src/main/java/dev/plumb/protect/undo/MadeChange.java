@@ -17,12 +17,18 @@ import dev.plumb.module.outage.ServiceStatus;
 import dev.plumb.protect.outage.TaskEffect;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
+import dev.plumb.restore.FormerFile;
+import dev.plumb.restore.PathThings;
+import dev.plumb.restore.Restoration;
 import dev.plumb.restore.RestoreModule;
+import dev.plumb.restore.Thing;
 import dev.plumb.restore.UndoScope;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -66,6 +72,9 @@ final class MadeChange {
 
   /** Those of them of which it may read all that is below. */
   final Set<String> trees = new HashSet<>();
+
+  /** By path: the content, target or commit that it has left, where that is known. */
+  final Map<String, String> left = new HashMap<>();
 
   /** What an undo of it adds to the record. */
   final List<String> recordLines = new ArrayList<>();
@@ -131,7 +140,36 @@ final class MadeChange {
                     true,
                     Set.of(ServiceStatus.stem(unit.name())),
                     false)));
+    for (Step step : steps) {
+      if (step instanceof Step.Write write) {
+        left.put(write.path().value(), write.content().sha256().hex());
+      }
+    }
+    paths.forEach(
+        use -> use.linkTarget().ifPresent(target -> left.put(use.path().value(), target.value())));
+    if (call.spec() instanceof RestoreModule.Spec spec) {
+      left.putAll(states(spec.item()));
+    }
     addInputs(call, footprint, steps);
+  }
+
+  /** Returns what an item of an undo leaves, in the form of {@link #left}. */
+  static Map<String, String> states(Restoration item) {
+    return switch (item) {
+      case FormerFile file -> {
+        String content = file.before().content();
+        yield Map.of(
+            file.path(),
+            file.before().isFile() || content.isEmpty()
+                ? content
+                : PathThings.target(file.path(), content));
+      }
+      case Restoration.OfThing(_, Thing former) ->
+          former.kind().equals(UndoScope.CHECKOUT)
+              ? Map.of(former.name(), former.value())
+              : Map.of(former.id(), "");
+      case Restoration.Refusal _ -> Map.of();
+    };
   }
 
   private <S extends Record> void addInputs(

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Narrows the logs of a host to a {@link Selection}. Without one, they stay whole. */
 final class SelectedItems {
@@ -120,6 +121,13 @@ final class SelectedItems {
       }
     }
     return lines;
+  }
+
+  /** Returns the markers of the handlers that the changes which stay have notified. */
+  Set<String> markers() {
+    return Stream.concat(others.stream(), kept.stream())
+        .flatMap(each -> each.markers.stream())
+        .collect(Collectors.toSet());
   }
 
   /** Describes the tasks whose changes stay. */

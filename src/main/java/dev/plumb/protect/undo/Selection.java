@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * What one attempt of an automatic undo takes back on a host.
@@ -23,11 +24,16 @@ record Selection(Set<MadeChange> changes, Set<Extent> extent, Set<String> revive
   enum Extent {
     /** It also has what the host's own tasks have not changed, such as an interrupted run. */
     WHOLE,
+    /** It restores the settings of the login, which may deny a user. */
+    LOGIN,
     REVOCATIONS,
     STOPS,
     /** The changes are made again unless the attempt mends something. */
     ON_TRIAL
   }
+
+  private static final Pattern LOGIN_SETTINGS =
+      Pattern.compile("/etc/(ssh/(?!ssh_config).+|security/access\\..+|hosts\\.(allow|deny))");
 
   static Selection of(Collection<MadeChange> changes, Extent... extent) {
     return new Selection(Set.copyOf(changes), Set.of(extent), Set.of());
@@ -56,7 +62,10 @@ record Selection(Set<MadeChange> changes, Set<Extent> extent, Set<String> revive
   boolean protects(Restoration item) {
     return switch (item) {
       case FormerFile file ->
-          !is(Extent.REVOCATIONS) && file.before().isFile() && Thing.grantsAccess(file.path());
+          !is(Extent.REVOCATIONS)
+              && (Thing.grantsAccess(file.path())
+                  ? file.before().isFile()
+                  : !is(Extent.LOGIN) && LOGIN_SETTINGS.matcher(file.path()).matches());
       case Restoration.OfThing(Thing left, Thing desired) -> {
         boolean isStop =
             left.isAbsent()

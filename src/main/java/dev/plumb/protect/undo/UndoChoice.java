@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UndoChoice {
 
-  /** Only the order of the attempts depends on it. */
+  /** The programs that decide on a login. */
   private static final Pattern WAY_IN =
       Pattern.compile(
           "\\b(sshd?|pam|nft(ables)?|ip6?tables(_state)?|ufw|firewalld|netfilter|fail2ban)\\b");
@@ -107,6 +108,16 @@ final class UndoChoice {
     undone.addAll(attempt.changes());
   }
 
+  /** Returns a test for the titles of the services whose files an attempt restores. */
+  Predicate<String> titles(Selection attempt) {
+    return title ->
+        attempt.is(Extent.WHOLE)
+            || attempt.changes().stream()
+                .filter(each -> each.isRestorable)
+                .flatMap(each -> causes().of(each).stream())
+                .anyMatch(each -> each.status().title().equals(title));
+  }
+
   /** Returns all but what must stay. */
   Selection whole() {
     return Selection.of(changes, Extent.WHOLE)
@@ -158,6 +169,10 @@ final class UndoChoice {
                 || each.changes().stream()
                     .anyMatch(one -> one.isRestorable && !undone.contains(one)))
         .map(each -> new Selection(union(each.changes(), undone), each.extent(), damage.stopped()))
+        .map(each ->
+            each.with(
+                damage.login() || WAY_IN.matcher(damage.services().toString()).find(),
+                Extent.LOGIN))
         .filter(each ->
             tried.stream()
                 .noneMatch(old ->

@@ -61,10 +61,7 @@ public final class UndoPlan {
   private final UndoRecorder undo;
   private final Function<HostRun, Optional<Selection>> selections;
 
-  /** What a selection leaves, and the hosts on which an undo by hand would restore more. */
-  private final Map<HostName, Set<String>> unselected = new ConcurrentHashMap<>();
-
-  private final Set<HostName> partial = ConcurrentHashMap.newKeySet();
+  private final Map<HostName, SelectedItems> unselected = new ConcurrentHashMap<>();
 
   /** The hosts on which it has left out a handler. */
   private final Set<HostName> withPending = ConcurrentHashMap.newKeySet();
@@ -184,13 +181,11 @@ public final class UndoPlan {
     SelectedItems selected =
         new SelectedItems(HostChanges.of(each.host()), selections.apply(each.host()));
     byUser.values().forEach(selected::narrow);
-    unselected.put(host, selected.left());
+    unselected.put(host, selected);
     selected
         .stopped()
         .forEach(unit -> each.stopped().add(Resource.of(Resource.RUNNING_SERVICE, unit)));
-    if (selected.isPartial()) {
-      partial.add(host);
-    }
+
     List<RestoreCall> calls = UndoOrder.of(byUser);
     Map<String, RestoreCall> latest = new HashMap<>();
     calls.forEach(call -> latest.putIfAbsent(call.item().describe(), call));
@@ -334,7 +329,7 @@ public final class UndoPlan {
     refusals.getOrDefault(host.name(), List.of()).forEach(call -> all.add(call.item().describe()));
     all.addAll(notRepeated.getOrDefault(host.name(), Set.of()));
     all.addAll(directories.getOrDefault(host.name(), List.of()));
-    all.addAll(unselected.getOrDefault(host.name(), Set.of()));
+    unselected(host).map(SelectedItems::left).ifPresent(all::addAll);
     return all.stream().map(context.events()::withoutSecrets).toList();
   }
 
@@ -344,7 +339,11 @@ public final class UndoPlan {
 
   /** Returns whether it leaves changes that do not lead to what is broken. */
   boolean leavesOthers(HostRun host) {
-    return partial.contains(host.name());
+    return unselected(host).filter(SelectedItems::isPartial).isPresent();
+  }
+
+  private Optional<SelectedItems> unselected(HostRun host) {
+    return Optional.ofNullable(unselected.get(host.name()));
   }
 
   /** Returns the users who have a log on each host. */
@@ -390,12 +389,7 @@ public final class UndoPlan {
           logs.getOrDefault(host.name(), Map.of())
               .values()
               .forEach(log -> stillDue.addAll(log.stillDue()));
-          selections
-              .apply(host)
-              .ifPresent(some ->
-                  made.stream()
-                      .filter(one -> !some.changes().contains(one))
-                      .forEach(one -> stillDue.addAll(one.markers)));
+          unselected(host).map(SelectedItems::markers).ifPresent(stillDue::addAll);
           Map.copyOf(each.handlers())
               .forEach((marker, as) -> {
                 if (host.handlers().hasStarted(marker)) {

@@ -25,6 +25,7 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.engine.task.Turn;
 import dev.plumb.module.internal.Housekeeping;
+import dev.plumb.module.internal.MakesCheckout;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -325,6 +326,12 @@ public final class UndoRecorder implements Feature {
             : logs.get(new DriftTracker.Owner(on.session(), on.call().runAs()));
     if (log != null && run.isPresent()) {
       ProbedCall<S, T> before = on.probed(found);
+      List<MadeChange> made = HostChanges.of(on.task().host()).of(on.call().instance());
+      if (on.call().spec() instanceof MakesCheckout spec && !made.isEmpty()) {
+        made.getLast()
+            .paths
+            .forEach(use -> made.getLast().left.put(use.path().value(), spec.commit(after)));
+      }
       synchronized (log) {
         before.undoScope(changes, after).things().stream()
             .map(each ->
