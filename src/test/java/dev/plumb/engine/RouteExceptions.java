@@ -68,7 +68,7 @@ public final class RouteExceptions {
           new Entry(
               List.of("Postponement"),
               List.of(QUORUM),
-              "The plan for the other members depends on the one that is down. The task fails. So do `rolling_service` and `docker_daemon`, which start the service themselves."),
+              "The plan for the other members depends on the one that is down. The task fails. So does `docker_daemon`, which starts the service itself."),
           new Entry(
               List.of("Postponement"),
               List.of(HANDLER),

@@ -110,10 +110,11 @@ final class GeneratedRelease {
     tasks.add("{name: %s, %s, %s: %1$s}".formatted(id, cause, byHandlers ? "notify" : "register"));
     for (String each : followers) {
       String head = "{name: step %d, %s, ".formatted(random.nextInt(1_000_000), each);
-      boolean _ =
-          byHandlers
-              ? handlers.add(head + "listen: " + id + "}")
-              : tasks.add(head + "when: " + id + ".changed}");
+      if (byHandlers) {
+        handlers.add(head + "listen: " + id + "}");
+      } else {
+        tasks.add(head + "when: " + id + ".changed}");
+      }
     }
     return tasks;
   }

@@ -31,10 +31,12 @@ class SelectiveUndoLabTest {
   private static final String RESTART =
       "- {name: restart, service: {name: NAME-shop, state: restarted}}\n";
 
+  private final Path project;
   private final Path site;
   private final String name;
 
   SelectiveUndoLabTest(@TempDir Path project, TestInfo test) {
+    this.project = project;
     site = project.resolve("site.yml");
     name = "t" + Integer.toHexString(test.getDisplayName().hashCode());
     prepare("node1");
@@ -225,12 +227,11 @@ class SelectiveUndoLabTest {
         curl -fs --retry 20 --retry-all-errors --retry-delay 1 127.0.0.1:81
         """);
     declare("- service: {name: NAME-shop, state: stopped, enabled: false}", "");
-    Files.writeString(site.resolveSibling("plumb.yml"), "health: health.yml");
-    Files.writeString(site.resolveSibling("health.yml"), "- {hosts: all, tasks: [web_health: {}]}");
+    Files.writeString(project.resolve("plumb.yml"), "health: health.yml");
+    Files.writeString(project.resolve("health.yml"), "- {hosts: all, tasks: [web_health: {}]}");
     String inventory = LabHosts.inventory().toString();
 
-    LabHosts.launch(
-            site.getParent(), "apply", "site.yml", "--safe", "--limit=node1", "-i", inventory)
+    LabHosts.launch(project, "apply", "site.yml", "--safe", "--limit=node1", "-i", inventory)
         .endedWith(0);
 
     assertThat(state("shop")).isEqualTo("inactive");

@@ -246,7 +246,7 @@ public final class FailureUndo {
     // Only the comparison of services shows which of the stopped ones run again.
     UndoChoice.Damage damage =
         isLast || !outages.broken(host).isEmpty() ? damage(host) : UndoChoice.Damage.NONE;
-    boolean isDue = !own.isAttempted && (isLast && !own.isJudged || !damage.all().isEmpty());
+    boolean isDue = !own.isAttempted && ((isLast && !own.isJudged) || !damage.all().isEmpty());
     if (options.undoOnFailure() || (isDue && lacksSuccessor.test(host))) {
       return Optional.of(
               options.undoOnFailure()

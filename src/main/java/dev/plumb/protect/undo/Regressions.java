@@ -199,10 +199,11 @@ public final class Regressions {
         host ->
             of(host)
                 .ifPresent(test -> {
-                  boolean _ =
-                      test.isRepeatable() && failsAlike(host, test)
-                          ? closed.remove(host)
-                          : closed.add(host);
+                  if (test.isRepeatable() && failsAlike(host, test)) {
+                    closed.remove(host);
+                  } else {
+                    closed.add(host);
+                  }
                 });
     all.takeBack(
         () -> context.feature(UndoRecorder.class).without(() -> forEachTester(hosts, repeat)));
