@@ -218,6 +218,7 @@ class ContainerUndoLabTest {
         - command: {cmd: docker compose up -d --build, chdir: /srv/shop}
         - command: docker exec shop-web-1 sh -c 'test $A = 1'
           changed_when: false
+          check_mode: false
         """;
     apply(project("good", "") + file("web.env", "A=1") + up).endedWith(0);
 
