@@ -541,6 +541,7 @@ class ArchitectureTest {
           row(
               "protect.health",
               "The health playbook, before and after",
+              "project.inventory",
               "protect.outage",
               "engine..",
               "project.playbook",

@@ -224,6 +224,7 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                 handler.name(),
                 handler.args(),
                 handler.loop(),
+                handler.inherited().environment(),
                 handler.inherited().when().toString(),
                 handler.inherited().options().delegateTo()));
     while (!open.isEmpty()) {

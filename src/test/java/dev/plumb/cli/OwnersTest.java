@@ -32,7 +32,9 @@ class OwnersTest extends TeamFixture {
             """));
     at.write(
         "roles/app/handlers/main.yml",
-        onHost("- {name: restart, shell: 'cat ~${app}.conf >>~${app}.starts'}"));
+        onHost("- {name: restart, command: '~../appctl restart ${app}'}"));
+    sh(
+        "printf '#!/bin/sh\\ncat ~$2.conf >>~$2.starts' >~../appctl; chmod +x ~../appctl; ln ~../appctl ~../newctl");
     at.write("site.yml", "- {hosts: all, roles: [app]}");
     at.write("plumb.yml", "keep_undo: 5\ninventory: " + at.path("hosts") + "\n");
     at.write("hosts", "one app=blog\n");
@@ -115,9 +117,9 @@ class OwnersTest extends TeamFixture {
       delimiter = '|',
       textBlock =
           """
-          - {hosts: all, roles: [app], tasks: [{include_tasks: "${'more'}.yml"}]} | s/cat/head/
-          - {hosts: all, name: renamed, roles: [app]} | s/cat/head/
-          - {hosts: all, roles: [app]} | s/shell/command/
+          - {hosts: all, roles: [app], tasks: [{include_tasks: "${'more'}.yml"}]} | s/appctl/newctl/
+          - {hosts: all, name: renamed, roles: [app]} | s/appctl/newctl/
+          - {hosts: all, roles: [app]} | s/command/shell/
           """)
   void warnsOfAPendingHandlerThatIsGone(String play, String edit) {
     leavePending("apply site.yml -i shop.ini");
@@ -172,11 +174,11 @@ class OwnersTest extends TeamFixture {
     plumb(0, "apply site.yml");
     leavePending("apply site.yml -i shop.ini");
     sh(
-        "sed -i s/restart/bounce/ roles/app/*/main.yml; sed -i s/cat/head/ roles/app/handlers/main.yml");
+        "sed -i s/restart/bounce/ roles/app/*/main.yml; sed -i s/appctl/newctl/ roles/app/handlers/main.yml");
     assertThat(plumb(0, "apply site.yml -i shop.ini"))
         .contains("Pending handler is gone", "restart");
 
-    sh("sed -i s/head/cat/ roles/app/handlers/main.yml");
+    sh("sed -i s/newctl/appctl/ roles/app/handlers/main.yml");
     assertThat(plumb(0, "apply site.yml")).doesNotContain("bounce", "Warning");
     plumb(0, "apply site.yml -i shop.ini");
 
@@ -232,7 +234,8 @@ class OwnersTest extends TeamFixture {
   void refusesAnUndoWithAnotherInventoryOrWithoutASecret() throws IOException {
     at.write(
         "roles/app/handlers/main.yml",
-        onHost("- {name: restart, shell: 'cat ~${app}.conf >>~${app}.starts # ${api_token!}'}"));
+        onHost(
+            "- {name: restart, command: '~../appctl restart ${app}', environment: {TOKEN: '${api_token!}'}}"));
     commit();
     deployAsColleague("-i shop.ini -e api_token=Wq7value");
     String id =

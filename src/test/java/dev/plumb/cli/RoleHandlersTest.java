@@ -20,8 +20,8 @@ class RoleHandlersTest extends TeamFixture {
 
   private static final String LOOP =
       "tasks: [{include_role: {name: app}, vars: {app: '${item}'}, loop: [shop, blog]}]";
-  private static final String RESTART = "- {name: restart, shell: 'echo ${app} >>~starts'}";
-  private static final String VARYING = RESTART.replace("echo", "true ${playbook_dir}; echo");
+  private static final String RESTART = "- {name: restart, shell: '~appctl restart ${app}'}";
+  private static final String VARYING = RESTART.replace("~appctl", "true ${playbook_dir}; ~appctl");
   private static final String MIGRATE =
       "{name: migrate, command: test ! -e ~down, changed_when: false}";
   private static final String INSTALL = "copy: {dest: ~app-2, content: x}, notify: restart";
@@ -31,6 +31,7 @@ class RoleHandlersTest extends TeamFixture {
   RoleHandlersTest(@TempDir Path top) {
     super(top);
     sh("touch ~starts; printf old >~shop.conf; printf new >~blog.conf");
+    sh("printf '#!/bin/sh\\necho $2 >>~starts' >~appctl; chmod +x ~appctl");
   }
 
   private void write(String file, String text) {
@@ -98,7 +99,7 @@ class RoleHandlersTest extends TeamFixture {
   @ValueSource(
       strings = {
         RESTART,
-        "- {name: restart, shell: 'echo $APP >>~starts', environment: {APP: '${app}'}}"
+        "- {name: restart, shell: '~appctl restart $APP', environment: {APP: '${app}'}}"
       })
   void restartsTheSameApplicationAfterAFailedRunAndInAnUndo(String handler) throws IOException {
     project(LOOP.replaceFirst("]$", ", " + MIGRATE + "]"), handler);
@@ -149,7 +150,7 @@ class RoleHandlersTest extends TeamFixture {
   @ValueSource(strings = {LOOP, "roles: [{role: app, app: shop}, {role: app, app: blog}]"})
   void runsOnceWhatIsTheSameForAllUses(String uses) throws IOException {
     project(
-        uses, "- {name: restart, shell: echo nginx >>~starts, when: ansible_system == 'Linux'}");
+        uses, "- {name: restart, shell: ~appctl restart nginx, when: ansible_system == 'Linux'}");
     sh("rm ~*.conf");
     run(0, "");
     assertThat(starts()).isEqualTo("nginx");

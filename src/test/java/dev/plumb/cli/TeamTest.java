@@ -392,7 +392,7 @@ class TeamTest extends TeamFixture {
   void undoesPastAdHocCommands() {
     apply("a");
     for (int i = 0; i < 3; i++) {
-      plumb(0, "run all -a true");
+      plumb(0, "run all -a sync");
     }
     assertThat(plumb(0, "undo --list")).contains("ann/site.yml").doesNotContain("command line");
     assertThat(plumb(0, "undo last"))
@@ -432,7 +432,7 @@ class TeamTest extends TeamFixture {
 
   @Test
   void namesWhatRemainsAfterAFailure() {
-    declare("a", "{name: migrate, command: 'true'}", "fail: {}");
+    declare("a", "{name: migrate, command: touch ~schema}", "fail: {}");
     assertThat(plumb(3, "apply site.yml --undo-on-failure"))
         .contains("one is partly undone. What remains: \"migrate\" (command)");
   }
