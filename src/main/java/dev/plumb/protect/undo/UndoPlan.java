@@ -191,7 +191,7 @@ public final class UndoPlan {
     calls.forEach(call -> latest.putIfAbsent(call.item().describe(), call));
     Set<String> refused = new HashSet<>();
     byUser.forEach((as, log) -> {
-      stays(host).addAll(log.stays().stream().filter(selected::concerns).toList());
+      log.stays().forEach(one -> (selected.concerns(one) ? stays(host) : selected.left()).add(one));
       List<Restoration> own =
           calls.stream()
               .filter(call ->
