@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An automatic undo mends what is broken, and nothing else. In tasks and commands, @ stands for the
@@ -163,6 +165,37 @@ class SelectiveUndoLabTest {
 
     assertThat(sh("cat @page /etc/ssh/sshd_config.d/NAME.conf")).isEqualTo("1DenyUsers user2");
     sh("grep -rq load /var/lib/plumb/handlers || ls /var/lib/plumb/handlers/* | grep load");
+  }
+
+  @Test
+  void keepsABanOfThePacketFilterAfterAnUnrelatedFailure() throws IOException {
+    declare("- iptables: {chain: INPUT, source: 192.0.2.7, jump: DROP}\n- fail: {}", "");
+
+    String shown = apply(3, 1);
+
+    assertThat(sh("iptables -S INPUT")).as(shown).contains("192.0.2.7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"copy: {src: @mirror, dest: @copy, remote_src: true}", "command: test -e @mirror"})
+  void keepsABanThatAHandlerHasLoaded(String failing) throws IOException {
+    declare(
+        """
+        - copy: {dest: @rules, content: "*raw\\n:PREROUTING ACCEPT\\n-A PREROUTING -s 192.0.2.${v} -j DROP\\nCOMMIT\\n"}
+          notify: load
+        - meta: flush_handlers
+        - %s
+        """
+            .formatted(failing),
+        "- {name: load, command: iptables-restore @rules}");
+    sh("touch @mirror");
+    apply(0, 1);
+    sh("rm @mirror");
+
+    String shown = apply(3, 2);
+
+    assertThat(sh("iptables -t raw -S")).as(shown).contains("192.0.2.2");
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The changes that the tasks of one host have made, and which tasks have led to which. */
 final class HostChanges {
@@ -31,6 +32,8 @@ final class HostChanges {
 
   /** Whether the last task that has failed may be a test of what its play has changed. */
   boolean mayHaveFailedAtTest = true;
+
+  @Nullable TaskInstance lastFailed;
 
   static HostChanges of(HostRun host) {
     return host.part(HostChanges.class, HostChanges::new);
@@ -54,6 +57,7 @@ final class HostChanges {
 
   synchronized void failed(ModuleCall<?, ?> call, HostName host) {
     TaskKind kind = TaskKind.of(call);
+    lastFailed = call.instance();
     mayHaveFailedAtTest =
         kind != TaskKind.MANAGED
             && kind != TaskKind.BINDING

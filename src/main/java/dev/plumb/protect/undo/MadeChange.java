@@ -53,6 +53,7 @@ final class MadeChange {
   final TaskInstance task;
   final TaskKind kind;
   final String description;
+  final String commandLine;
   final HostName machine;
   final long batch;
   final boolean hasGuard;
@@ -108,6 +109,7 @@ final class MadeChange {
     this.task = call.instance();
     this.kind = TaskKind.of(call);
     this.description = description;
+    this.commandLine = call.spec() instanceof HasCommandLine spec ? spec.commandLine() : "";
     this.machine = call.delegate().orElse(host);
     this.batch = batch;
     this.markers = markers;

@@ -191,6 +191,8 @@ final class UndoChoice {
         .matcher(
             task.module()
                 + " "
+                + change.commandLine
+                + " "
                 + change.paths
                 + change.inputs
                 + change.orders.stream().map(ServiceOrder::words).toList())
@@ -264,7 +266,8 @@ final class UndoChoice {
       return Optional.empty();
     }
     if (lasting(Lasting.YES).isEmpty()) {
-      return Optional.of(whole().with(lasting(Lasting.HIDDEN).isPresent(), Extent.ON_TRIAL));
+      return Optional.of(
+          whole().with(lasting(Lasting.HIDDEN).or(this::loadedRules).isPresent(), Extent.ON_TRIAL));
     }
     Set<Set<KnownService>> groups =
         working(all, damage).stream()
@@ -310,6 +313,11 @@ final class UndoChoice {
       reason = "an undo cannot take back " + lasting(Lasting.PERHAPS).get().description;
       return Optional.empty();
     }
+    Optional<MadeChange> rules = loadedRules();
+    if (rules.isPresent()) {
+      reason = rules.get().description + " may have taken access away";
+      return Optional.empty();
+    }
     if (!made.mayHaveFailedAtTest || lasting(Lasting.HIDDEN).isPresent()) {
       Optional<KnownService> working =
           causes().services().stream()
@@ -323,6 +331,14 @@ final class UndoChoice {
       }
     }
     return Optional.of(whole());
+  }
+
+  /** Returns a change that has put rules for the way in into effect. They may ban somebody. */
+  private Optional<MadeChange> loadedRules() {
+    return changes.stream()
+        .filter(each -> isOfWayIn(each) && !each.isVoid && !each.task.equals(made.lastFailed))
+        .filter(each -> each.kind == TaskKind.REPEATABLE || !each.things.isEmpty())
+        .findFirst();
   }
 
   private Set<MadeChange> leadingTo(Set<KnownService> some) {
