@@ -40,7 +40,7 @@ public final class Restarts {
       Pattern.compile(
           "(cd|sleep|true|set|export|echo)"
               + WORDS
-              + "|(\\.|source) \\S*(nvm\\.sh|profile|/activate)|supervisorctl( -\\S+ \\S+)* (reread|update)|nginx -t|apache2?ctl (-t|configtest)");
+              + "|(\\.|source) \\S*(nvm\\.sh|profile|/activate)|supervisorctl( -\\S+ \\S+)* (reread|update)|(nginx|sshd) -t|(haproxy|nft) -c( -f \\S+)+|named-checkconf|postfix check|apache2?ctl (-t|configtest)");
   private static final Pattern PROCESS_ID =
       Pattern.compile("(\\$\\(|`)(cat|pidof|pgrep) [\\w ./-]+[)`]");
   private static final Pattern DISCARDED_OUTPUT = Pattern.compile("[12&]?> ?(/dev/null|&[12])");

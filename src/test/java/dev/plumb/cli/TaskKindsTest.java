@@ -145,6 +145,24 @@ class TaskKindsTest extends TeamFixture {
   }
 
   @Test
+  void restartsAfterALeftOutHandlerWhoseResultItAsksFor() {
+    sh(
+        "printf '#!/bin/sh\\necho $(cat ~code) >>~log' >~appctl; chmod +x ~appctl; ln -s /bin/true ~sshd");
+    declareWith(
+        """
+        - {name: prepare, command: touch ~stamp, register: made, listen: deploy}
+        - {name: load, shell: ~sshd -t && ~appctl reload, when: made.rc == 0, listen: deploy}
+        """,
+        "{" + CODE + ", notify: deploy}");
+    deploy(0, "good");
+    deploy(0, "next");
+
+    plumb(0, "undo last");
+
+    assertThat(file("log")).hasContent("good\nnext\ngood");
+  }
+
+  @Test
   void storesNoSecretAmongTheValues() {
     declareWith(
         "- {name: a, shell: ': ${v}a >~log', no_log: true, %s}\n- {name: b, shell: ': ${v}b >~log', %<s}"

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,10 +36,10 @@ class SelectiveUndoLabTest {
   private final Path site;
   private final String name;
 
-  SelectiveUndoLabTest(@TempDir Path project, TestInfo test) {
+  SelectiveUndoLabTest(@TempDir Path project) {
     this.project = project;
     site = project.resolve("site.yml");
-    name = "t" + Integer.toHexString(test.getDisplayName().hashCode());
+    name = "t" + Integer.toHexString(project.hashCode());
     prepare("node1");
   }
 
@@ -235,13 +234,61 @@ class SelectiveUndoLabTest {
   }
 
   @Test
-  void restoresBadCodeButNotThePasswordOfARotation() throws IOException {
+  void sparesABanAStopAndANewServiceAfterAFailedTest() throws IOException {
+    sh("echo 'exec sleep 1d' | tee @shop >@agent; systemctl start NAME-shop");
+    declare(
+        """
+        - copy: {dest: @page, content: 'page${v}'}
+        - when: v == '2'
+          block:
+            - iptables: {chain: INPUT, source: 192.0.2.8, jump: DROP}
+            - service: {name: NAME-shop, state: stopped}
+            - service: {name: NAME-agent, state: started}
+        - {command: grep -q page1 @page, changed_when: false}
+        """,
+        "");
+    apply(0, 1);
+
+    String shown = apply(3, 2);
+
+    assertThat(sh("cat @page; iptables -S INPUT")).as(shown).contains("page1", "192.0.2.8");
+    assertThat(state("shop") + " " + state("agent")).as(shown).isEqualTo("inactive active");
+  }
+
+  @Test
+  void sparesABanAndADirectoryThatHaveTheNameOfTheBrokenService() throws IOException {
+    declare(
+        """
+        - file: {path: '/srv/NAME-agent/spool${v}', state: directory}
+        - copy: {dest: /srv/NAME-agent/rules, content: "*raw\\n:PREROUTING ACCEPT\\n-A PREROUTING -s 192.0.2.1${v} -j DROP\\nCOMMIT\\n"}
+          notify: load
+        - {copy: {dest: @shop, content: 'cd /srv/NAME-agent/spool${v}; exec sleep 1d'}, notify: restart}
+        - meta: flush_handlers
+        """
+            + AGENT,
+        "- {name: load, command: iptables-restore /srv/NAME-agent/rules}\n" + RESTART);
+    apply(0, 1);
+
+    String shown = apply(3, 2);
+
+    assertThat(state("agent")).as(shown).isEqualTo("active");
+    assertThat(sh("ls /srv/NAME-agent; iptables -t raw -S"))
+        .as(shown)
+        .contains("spool2", "192.0.2.12");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{plumb_kind: permanent}"})
+  void restoresBadCodeButNotThePasswordOfARotation(String variables) throws IOException {
     declare(
         """
         - {copy: {dest: @env, content: 'word${v}'}, notify: [set the password, restart]}
         - {copy: {dest: @shop, content: "test ${v} = 1 && cmp @env @accepted && exec sleep 1d"}, notify: restart}
         """,
-        "- {name: set the password, shell: 'printf word${v} >@accepted'}\n" + RESTART);
+        "- {name: set the password, shell: 'printf word${v} >@accepted', vars: "
+            + variables
+            + "}\n"
+            + RESTART);
     apply(0, 1);
 
     String shown = apply(3, 2);

@@ -255,7 +255,12 @@ public final class FailureUndo {
           .filter(_ -> isDue);
     }
     if (!damage.all().isEmpty()) {
-      Optional<Selection> next = choice.next(damage, isLast, outages.hasStartedNew(host.name()));
+      Optional<Selection> next =
+          choice.next(
+              damage,
+              isLast,
+              outages.hasStartedNew(host.name()),
+              regressions.of(host).map(Regressions.Regression::isRepeatable).orElse(true));
       own.whyKept = Optional.of(choice.reason());
       // Compose would not get the new containers back.
       boolean isCertain =

@@ -59,6 +59,7 @@ final class MadeChange {
   final boolean hasGuard;
   final boolean isCommand;
   final boolean isOfPrune;
+  final boolean startsService;
 
   /** Whether an undo restores something of it, apart from a restart. */
   final boolean isRestorable;
@@ -116,6 +117,12 @@ final class MadeChange {
     this.hasGuard = call.hasQuestions();
     this.isCommand =
         task.task().has(ModuleTrait.TAKES_COMMAND_LINE) || call.module() instanceof OpaqueModule;
+    this.startsService =
+        scope.things().stream()
+            .anyMatch(each ->
+                each.before().kind().equals(Resource.RUNNING_SERVICE)
+                    && each.before().isAbsent()
+                    && !each.after().isAbsent());
     this.isOfPrune = call.module() instanceof RestoreModule;
     this.things =
         scope.things().stream().map(each -> each.before().id()).collect(Collectors.toSet());

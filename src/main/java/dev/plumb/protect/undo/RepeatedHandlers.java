@@ -17,6 +17,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.RepeatedCommand;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +83,11 @@ public final class RepeatedHandlers implements Feature {
       return Optional.of(Outcome.skipped("the undo has restored its files"));
     }
     undo.leftOut().accept(call.instance().task());
-    return Optional.of(Outcome.skipped("an undo does not repeat it"));
+    // The condition of the restart may ask whether it has succeeded.
+    return Optional.of(
+        Outcome.skipped("an undo does not repeat it")
+            .with("rc", Value.of(0))
+            .with("stdout", Value.of("")));
   }
 
   private static boolean repeats(ModuleCall<?, ?> call, Undo undo) {

@@ -1,6 +1,7 @@
 package dev.plumb.protect.undo;
 
 import dev.plumb.engine.prepare.TaskKind;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.restore.FormerFile;
 import dev.plumb.restore.Restoration;
@@ -88,6 +89,18 @@ final class SelectedItems {
         makers.isEmpty()
             ? some.is(Selection.Extent.WHOLE)
             : makers.stream().anyMatch(some.changes()::contains);
+    // A service that keeps its changes may use a new directory, which harms nobody.
+    if (isSelected
+        && restoration instanceof FormerFile file
+        && file.before().mode() == 0
+        && others.stream().anyMatch(each -> each.isRestorable)
+        && !makers.isEmpty()
+        && makers.stream()
+            .flatMap(each -> each.paths.stream())
+            .allMatch(use -> use.access() == PathUse.Access.DIRECTORY)) {
+      kept.addAll(makers);
+      return true;
+    }
     if (!isRestart && (mustStay || !isSelected)) {
       kept.addAll(makers);
       isPartial |= !mustStay;

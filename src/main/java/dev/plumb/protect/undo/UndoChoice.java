@@ -134,8 +134,10 @@ final class UndoChoice {
    *
    * @param isLast whether all stages have looked at the host
    * @param hasSuccessor whether the run has started a new service, which may replace a stopped one
+   * @param canAskAgain whether each broken thing can show that an attempt has not helped
    */
-  Optional<Selection> next(Damage damage, boolean isLast, boolean hasSuccessor) {
+  Optional<Selection> next(
+      Damage damage, boolean isLast, boolean hasSuccessor, boolean canAskAgain) {
     List<Supplier<Optional<Selection>>> attempts = new ArrayList<>();
     if (damage.login() || damage.firewall()) {
       attempts.add(
@@ -146,13 +148,27 @@ final class UndoChoice {
       attempts.add(() -> Optional.of(whole()));
       attempts.add(() -> Optional.of(all()));
     }
+    boolean isWayInBroken = damage.login() || WAY_IN.matcher(damage.services().toString()).find();
+    Supplier<Set<MadeChange>> bans = () -> isWayInBroken ? Set.of() : withCauses(loadedRules());
     if (!damage.services().isEmpty()) {
-      attempts.add(() -> ofServices(damage).flatMap(this::withoutBound));
-      attempts.add(() -> ofServices(damage));
+      attempts.add(
+          () -> ofServices(damage).flatMap(all -> without(all, union(bound(), bans.get()))));
+      attempts.add(() -> ofServices(damage).flatMap(all -> without(all, bans.get())));
+      attempts.add(() ->
+          ofServices(damage)
+              .map(all ->
+                  Collections.disjoint(all.changes(), bans.get())
+                      ? all
+                      : all.with(true, Extent.ON_TRIAL)));
     }
     if ((isLast || !tried.isEmpty())
         && !(damage.services().isEmpty() && damage.others().isEmpty())) {
       attempts.add(() -> ofProxies(damage));
+      attempts.add(() ->
+          ofRest(damage)
+              .filter(rest -> !rest.is(Extent.STOPS))
+              .flatMap(rest ->
+                  without(rest, union(bans.get(), canAskAgain ? ofNewServices() : Set.of()))));
       attempts.add(() ->
           ofRest(damage)
               .map(rest ->
@@ -169,10 +185,7 @@ final class UndoChoice {
                 || each.changes().stream()
                     .anyMatch(one -> one.isRestorable && !undone.contains(one)))
         .map(each -> new Selection(union(each.changes(), undone), each.extent(), damage.stopped()))
-        .map(each ->
-            each.with(
-                damage.login() || WAY_IN.matcher(damage.services().toString()).find(),
-                Extent.LOGIN))
+        .map(each -> each.with(isWayInBroken, Extent.LOGIN))
         .filter(each ->
             tried.stream()
                 .noneMatch(old ->
@@ -223,23 +236,45 @@ final class UndoChoice {
                 Extent.ON_TRIAL));
   }
 
+  /** Returns a smaller attempt, unless it is the same or has no file left. */
+  private static Optional<Selection> without(Selection all, Set<MadeChange> spared) {
+    Set<MadeChange> rest = new HashSet<>(all.changes());
+    return Optional.of(rest)
+        .filter(some ->
+            some.removeAll(spared)
+                && some.stream().anyMatch(each -> each.isRestorable && !each.paths.isEmpty()))
+        .map(some -> new Selection(some, all.extent(), all.revived()));
+  }
+
   /**
-   * Leaves out the files that belong to a lasting change, such as the password of a rotation or the
-   * code of a migration. Returns nothing if these are none or all.
+   * Returns the files of what stays, such as the password of a rotation or the code of a migration.
    */
-  private Optional<Selection> withoutBound(Selection all) {
-    Set<MadeChange> free = new HashSet<>(all.changes());
+  private Set<MadeChange> bound() {
+    Set<MadeChange> found = new HashSet<>();
     for (MadeChange change : Stream.concat(made.all.stream(), foreign.stream()).toList()) {
-      if (change.lasting == Lasting.YES && !change.isVoid) {
-        Set<MadeChange> before = causes().before(change);
-        free.removeIf(each ->
-            each.isRestorable && (before.contains(each) || (each.hasSecret && change.hasSecret)));
+      if ((change.lasting == Lasting.YES || change.kind == TaskKind.PERMANENT) && !change.isVoid) {
+        found.addAll(causes().before(change));
+        changes.stream().filter(each -> each.hasSecret && change.hasSecret).forEach(found::add);
       }
     }
-    return Optional.of(new Selection(free, all.extent(), all.revived()))
-        .filter(_ ->
-            free.size() < all.changes().size()
-                && free.stream().anyMatch(each -> each.isRestorable && !each.paths.isEmpty()));
+    found.removeIf(each -> !each.isRestorable);
+    return found;
+  }
+
+  private Set<MadeChange> withCauses(Stream<MadeChange> some) {
+    return some.flatMap(each -> Stream.concat(Stream.of(each), causes().before(each).stream()))
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the changes that have started a service for the first time, and their files. */
+  private Set<MadeChange> ofNewServices() {
+    List<MadeChange> starts = changes.stream().filter(each -> each.startsService).toList();
+    return union(
+        starts,
+        leadingTo(
+            starts.stream()
+                .flatMap(each -> causes().of(each).stream())
+                .collect(Collectors.toSet())));
   }
 
   /** A site can fail by its proxy, whose files no lasting change binds. */
@@ -267,7 +302,10 @@ final class UndoChoice {
     }
     if (lasting(Lasting.YES).isEmpty()) {
       return Optional.of(
-          whole().with(lasting(Lasting.HIDDEN).or(this::loadedRules).isPresent(), Extent.ON_TRIAL));
+          whole()
+              .with(
+                  lasting(Lasting.HIDDEN).or(() -> loadedRules().findFirst()).isPresent(),
+                  Extent.ON_TRIAL));
     }
     Set<Set<KnownService>> groups =
         working(all, damage).stream()
@@ -313,7 +351,7 @@ final class UndoChoice {
       reason = "an undo cannot take back " + lasting(Lasting.PERHAPS).get().description;
       return Optional.empty();
     }
-    Optional<MadeChange> rules = loadedRules();
+    Optional<MadeChange> rules = loadedRules().findFirst();
     if (rules.isPresent()) {
       reason = rules.get().description + " may have taken access away";
       return Optional.empty();
@@ -333,12 +371,11 @@ final class UndoChoice {
     return Optional.of(whole());
   }
 
-  /** Returns a change that has put rules for the way in into effect. They may ban somebody. */
-  private Optional<MadeChange> loadedRules() {
+  /** Returns the changes that have put rules for the way in into effect. They may ban somebody. */
+  private Stream<MadeChange> loadedRules() {
     return changes.stream()
         .filter(each -> isOfWayIn(each) && !each.isVoid && !each.task.equals(made.lastFailed))
-        .filter(each -> each.kind == TaskKind.REPEATABLE || !each.things.isEmpty())
-        .findFirst();
+        .filter(each -> each.kind == TaskKind.REPEATABLE || !each.things.isEmpty());
   }
 
   private Set<MadeChange> leadingTo(Set<KnownService> some) {
