@@ -95,7 +95,7 @@ public final class Judge implements Feature {
     failures.mend(hosts, round, true);
     List<HostRun> failed = hosts.stream().filter(HostRun::isFailed).toList();
     logins.afterFailure(failed, batch, () -> failures.mend(failed, round, true));
-    failed.forEach(host -> failures.summarize(host, health.finding(host.name())));
+    failed.forEach(host -> failures.recap().summarize(host, health.finding(host.name())));
     plays.forEach(play -> BalancerReturn.run(run, play, failed, this::worksAgain));
     return failed.stream().anyMatch(host -> !host.isUnreachable() || failures.hasLog(host));
   }
@@ -268,13 +268,13 @@ public final class Judge implements Feature {
                 System.nanoTime()),
             plays);
     if (context.interruption().isRequested()) {
-      failures.noteInterruption(hosts);
+      failures.recap().noteInterruption(hosts);
       return;
     }
     health.warnOfNeverPassed();
     hosts.stream()
         .filter(host -> !options.isGuarded() && !outages.broken(host).isEmpty())
-        .forEach(failures::noteOutage);
+        .forEach(failures.recap()::noteOutage);
     due.finish(name -> run.host(name).filter(HostRun::isUnreachable).isEmpty());
   }
 

@@ -12,6 +12,7 @@ import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HasCommandLine;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
@@ -252,6 +253,11 @@ public record ModuleCall<S extends Record, T>(
   /** Returns whether its module never changes a host. */
   public boolean hasReadOnlyModule() {
     return module() instanceof ReadOnlyModule;
+  }
+
+  /** Returns the line of a command; empty for another module. */
+  public String commandLine() {
+    return spec instanceof HasCommandLine command ? command.commandLine() : "";
   }
 
   /** Returns whether its steps run a program of the user, or copy to another host. */

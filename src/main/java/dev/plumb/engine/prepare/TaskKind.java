@@ -10,7 +10,6 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ChangesNothing;
-import dev.plumb.module.internal.HasCommandLine;
 import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.Restarting;
 import dev.plumb.module.internal.StoresData;
@@ -79,9 +78,7 @@ public enum TaskKind {
       return READ_ONLY;
     }
     if (call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
-      return call.spec() instanceof HasCommandLine spec && Restarts.isAllOf(spec.commandLine())
-          ? REPEATABLE
-          : UNKNOWN;
+      return Restarts.isAllOf(call.commandLine()) ? REPEATABLE : UNKNOWN;
     }
     if (call.spec() instanceof Restarting spec && spec.restarts()) {
       return REPEATABLE;

@@ -1,12 +1,9 @@
 package dev.plumb.protect.undo;
 
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.RecordOptions;
-import dev.plumb.engine.event.HealthAfterUndo;
-import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
@@ -21,7 +18,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,22 +42,6 @@ public final class FailureUndo {
    */
   public record Round(List<PlayRun> plays, Play last, Consumer<List<HostRun>> recheck) {}
 
-  /** How far the undo of a host has got. */
-  private static final class Progress {
-    final Set<String> remaining = new LinkedHashSet<>();
-    final Set<String> cured = new HashSet<>();
-    Optional<String> lastUndone = Optional.empty();
-    Optional<String> whyKept = Optional.empty();
-    boolean isUnfinished;
-    boolean isAttempted;
-    boolean isPartial;
-    boolean isRedone;
-    boolean hasFailedTask;
-    boolean isJudged;
-    boolean isExamined;
-    @Nullable UndoChoice choice;
-  }
-
   private final EngineRun run;
   private final TaskContext context;
   private final RecordOptions options;
@@ -69,7 +49,7 @@ public final class FailureUndo {
   private final UndoRecorder undo;
   private final Regressions regressions;
   private final Function<HostRun, Set<SavedRun>> interrupted;
-  private final Map<HostName, Progress> progress = new ConcurrentHashMap<>();
+  private final Map<HostName, UndoProgress> progress = new ConcurrentHashMap<>();
   private final Set<List<Object>> triedEarlier = new HashSet<>();
   private @Nullable List<HostRun> failedAtEnd;
   private @Nullable Map<HostRun, List<MadeChange>> lasting;
@@ -92,8 +72,8 @@ public final class FailureUndo {
     return regressions;
   }
 
-  private Progress of(HostName host) {
-    return progress.computeIfAbsent(host, _ -> new Progress());
+  private UndoProgress of(HostName host) {
+    return progress.computeIfAbsent(host, _ -> new UndoProgress());
   }
 
   /** Takes some hosts back as a whole: they have lost a leftover, and lack its successor. */
@@ -164,7 +144,7 @@ public final class FailureUndo {
     fresh.forEach(host -> of(host.name()).isExamined = true);
     regressions.find(fresh.stream().filter(host -> undo.hasState(host.name())).toList());
     while (!context.interruption().isRequested()) {
-      Map<HostRun, Selection> found = new ConcurrentHashMap<>();
+      Map<HostRun, UndoSelection> found = new ConcurrentHashMap<>();
       failed.forEach(this::choice);
       context
           .executor()
@@ -173,7 +153,7 @@ public final class FailureUndo {
       if (found.isEmpty()) {
         break;
       }
-      Map<HostRun, Selection> chosen = new LinkedHashMap<>();
+      Map<HostRun, UndoSelection> chosen = new LinkedHashMap<>();
       failed.stream().filter(found::containsKey).forEach(host -> chosen.put(host, found.get(host)));
       attempt(chosen, Optional.empty(), round);
     }
@@ -184,7 +164,7 @@ public final class FailureUndo {
   }
 
   private UndoChoice choice(HostRun host) {
-    Progress own = of(host.name());
+    UndoProgress own = of(host.name());
     if (own.choice == null) {
       List<MadeChange> foreign =
           lastingChanges().entrySet().stream()
@@ -233,8 +213,8 @@ public final class FailureUndo {
         services, stopped, others, others.remove(Outage.LOGIN), others.remove(Outage.FIREWALL));
   }
 
-  private Optional<Selection> next(HostRun host, boolean isLast) {
-    Progress own = of(host.name());
+  private Optional<UndoSelection> next(HostRun host, boolean isLast) {
+    UndoProgress own = of(host.name());
     UndoChoice choice = choice(host);
     if (!hasLog(host) && !interrupted.apply(host).isEmpty()) {
       return Optional.empty();
@@ -251,11 +231,11 @@ public final class FailureUndo {
       return Optional.of(
               options.undoOnFailure()
                   ? choice.all()
-                  : choice.whole().with(true, Selection.Extent.STOPS))
+                  : choice.whole().with(true, UndoSelection.Extent.STOPS))
           .filter(_ -> isDue);
     }
     if (!damage.all().isEmpty()) {
-      Optional<Selection> next =
+      Optional<UndoSelection> next =
           choice.next(
               damage,
               isLast,
@@ -268,13 +248,13 @@ public final class FailureUndo {
               && regressions.of(host).map(Regressions.Regression::isCertain).orElse(true);
       return next.map(each ->
           isCertain && outages.hasComposed(host.name(), choice.titles(each))
-              ? each.with(false, Selection.Extent.ON_TRIAL)
+              ? each.with(false, UndoSelection.Extent.ON_TRIAL)
               : each);
     }
     if (!isDue) {
       return Optional.empty();
     }
-    Optional<Selection> whole = own.hasFailedTask ? choice.ofUnfinished() : Optional.empty();
+    Optional<UndoSelection> whole = own.hasFailedTask ? choice.ofUnfinished() : Optional.empty();
     own.whyKept =
         whole.isEmpty()
             ? Optional.of(
@@ -320,7 +300,7 @@ public final class FailureUndo {
             .sorted(Comparator.comparing(SavedRun::id).reversed())
             .toList();
     for (SavedRun earlier : runs) {
-      Map<HostRun, Selection> chosen = new LinkedHashMap<>();
+      Map<HostRun, UndoSelection> chosen = new LinkedHashMap<>();
       for (HostRun host : failed) {
         if (interrupted.apply(host).contains(earlier)
             && !host.isUnreachable()
@@ -332,7 +312,10 @@ public final class FailureUndo {
                   .read(earlier, List.of(), false).values().stream()
                       .noneMatch(UndoLog::mayBindFiles)) {
             chosen.put(
-                host, isAll ? choice(host).all() : Selection.of(List.of(), Selection.Extent.WHOLE));
+                host,
+                isAll
+                    ? choice(host).all()
+                    : UndoSelection.of(List.of(), UndoSelection.Extent.WHOLE));
           }
         }
       }
@@ -342,7 +325,7 @@ public final class FailureUndo {
     }
   }
 
-  private void attempt(Map<HostRun, Selection> all, Optional<SavedRun> earlier, Round round) {
+  private void attempt(Map<HostRun, UndoSelection> all, Optional<SavedRun> earlier, Round round) {
     Map<HostRun, Set<String>> before = new HashMap<>();
     all.keySet().forEach(host -> before.put(host, damage(host).all()));
     Consumer<List<HostRun>> look =
@@ -356,7 +339,7 @@ public final class FailureUndo {
       of(host.name()).isAttempted = true;
       of(host.name()).cured.addAll(damage(host).services());
     });
-    Map<HostRun, Selection> chosen = new LinkedHashMap<>(all);
+    Map<HostRun, UndoSelection> chosen = new LinkedHashMap<>(all);
     chosen
         .entrySet()
         .removeIf(
@@ -373,7 +356,7 @@ public final class FailureUndo {
     // A container that runs may be the cause of a wrong answer, but hardly of another outage.
     Map<HostRun, Predicate<String>> composed = new HashMap<>();
     chosen.forEach((host, selection) -> {
-      if (!selection.is(Selection.Extent.ON_TRIAL)
+      if (!selection.is(UndoSelection.Extent.ON_TRIAL)
           && (!damage(host).others().isEmpty() || !host.tests().failure().isEmpty())) {
         composed.put(host, choice(host).titles(selection));
       }
@@ -395,8 +378,8 @@ public final class FailureUndo {
   }
 
   private void note(
-      HostRun host, Selection selection, UndoAttempt attempt, Optional<SavedRun> earlier) {
-    Progress own = of(host.name());
+      HostRun host, UndoSelection selection, UndoAttempt attempt, Optional<SavedRun> earlier) {
+    UndoProgress own = of(host.name());
     if (attempt.redone.contains(host)) {
       own.isRedone = true;
       choice(host).failed(attempt.plan.firstNotRepeated(host));
@@ -413,113 +396,15 @@ public final class FailureUndo {
     own.remaining.addAll(attempt.plan.remaining(host));
   }
 
-  private void keep(HostRun host, String reason) {
-    if (undo.hasState(host.name())) {
-      run.note(
-          new NotUndone(host.name(), context.events().withoutSecrets(reason), undo.run().id()));
-    }
-  }
-
-  /** Notes the undo that may end an outage which has not failed its host. */
-  public void noteOutage(HostRun host) {
-    String reason = "the run has no --safe";
-    if (options.keepUndo() > 0 && undo.hasState(host.name())) {
-      keep(host, reason);
-    } else {
-      interrupted.apply(host).stream()
-          .findFirst()
-          .ifPresent(earlier -> run.note(new NotUndone(host.name(), reason, earlier.id())));
-    }
-  }
-
-  /** Notes the hosts that an interruption leaves with changes. */
-  public void noteInterruption(List<HostRun> hosts) {
-    hosts.stream()
-        .filter(host -> options.isGuarded() && !isUndone(host))
-        .forEach(host -> keep(host, "the run was interrupted"));
-  }
-
-  /** Notes for the summary how far the undo of a host has got, and why it keeps changes. */
-  public void summarize(HostRun host, Optional<HealthAfterUndo> health) {
-    HostName name = host.name();
-    Progress own = of(name);
-    String undone = own.lastUndone.orElse(null);
-    if (undone != null && own.isUnfinished && context.interruption().isRequested()) {
-      run.note(new NotUndone(name, "its undo was interrupted", undone));
-      return;
-    }
-    List<String> down = outages.remaining(name);
-    if (undone != null) {
-      List<String> rest = new ArrayList<>(down);
-      if (health.filter(found -> found.answered() == 0).isPresent()) {
-        rest.add("its health is unknown");
-      }
-      rest.addAll(own.remaining);
-      if (own.isUnfinished) {
-        rest.add("what the undo did not finish");
-      }
-      run.noteUndone(name, rest, health);
-    }
-    if (undone == null || own.isPartial) {
-      own.whyKept.ifPresent(why -> keep(host, why));
-    }
-    if (!own.isAttempted && interrupted.apply(host).isEmpty()) {
-      return;
-    }
-    Optional<String> earlier =
-        interrupted.apply(host).stream()
-            .map(SavedRun::id)
-            .filter(id -> undone == null || id.compareTo(undone) < 0)
-            .findFirst()
-            .or(() -> down.isEmpty() || own.isPartial ? Optional.empty() : failedBefore(host));
-    if (earlier.isPresent()) {
-      run.note(new NotUndone(name, "an earlier run has not finished there", earlier.get()));
-    } else if (undone != null && own.isUnfinished) {
-      context
-          .events()
-          .warn(
-              Diagnostic.warning(
-                  "Undo unfinished",
-                  Place.NONE,
-                  "%s is not as before the run. To try again:\n    plumb undo %s --limit %s"
-                      .formatted(name, undone, name)));
-      run.note(new NotUndone(name, "its undo has not finished", undone));
-    }
-  }
-
-  /**
-   * Returns the run before, if it has failed: this one may have run the handler of its bad file.
-   */
-  private Optional<String> failedBefore(HostRun host) {
-    if (host.isUnreachable() || context.interruption().isRequested()) {
-      return Optional.empty();
-    }
-    SavedRun own = undo.run();
-    String first = of(host.name()).lastUndone.orElse(own.id());
-    try {
-      return new HostLogs(host.session())
-          .all().stream()
-              .filter(each ->
-                  each.hasState()
-                      && each.run().owner().equals(own.owner())
-                      && each.run().id().compareTo(first) < 0)
-              .max(Comparator.comparing(each -> each.run().id()))
-              .filter(HostLogs.Stored::failed)
-              .map(each -> each.run().id());
-    } catch (UnreachableException _) {
-      return Optional.empty();
-    }
+  public UndoRecap recap() {
+    return new UndoRecap(run, this::of, interrupted);
   }
 
   /** Returns whether the undo of some hosts has yet to be done or finished. */
   public boolean needsLog(Set<HostName> hosts) {
     return hosts.stream()
         .map(this::of)
-        .anyMatch(each -> (each.isJudged || each.isAttempted) && !isBack(each));
-  }
-
-  private static boolean isBack(Progress host) {
-    return host.lastUndone.isPresent() && !host.isUnfinished && !host.isPartial;
+        .anyMatch(each -> (each.isJudged || each.isAttempted) && !each.isBack());
   }
 
   /** Returns how to leave a log. One that only this run needed is removed. */
@@ -541,7 +426,7 @@ public final class FailureUndo {
             || failedAtEnd.stream()
                 .anyMatch(host -> !host.isUnreachable() || hosts.contains(host.name()));
     return Optional.of(
-        hasFailed && !hosts.stream().map(this::of).allMatch(FailureUndo::isBack)
+        hasFailed && !hosts.stream().map(this::of).allMatch(UndoProgress::isBack)
             ? UndoRecorder.End.FAILED
             : UndoRecorder.End.FINISHED);
   }

@@ -3,7 +3,6 @@ package dev.plumb.protect.undo;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.HostSession;
-import dev.plumb.module.internal.HasCommandLine;
 import dev.plumb.module.internal.UsesDocker;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -62,7 +61,7 @@ final class FormerImages {
     if (call.spec() instanceof UsesDocker) {
       return call.module().name().matches("docker_(container|compose|image).*");
     }
-    String line = call.spec() instanceof HasCommandLine spec ? spec.commandLine() : "";
+    String line = call.commandLine();
     return line.contains("docker")
         && SimpleCommand.in(List.of(line + "\n")).stream()
             .anyMatch(command ->

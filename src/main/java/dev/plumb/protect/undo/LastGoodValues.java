@@ -7,7 +7,6 @@ import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.prepare.TaskKind;
-import dev.plumb.module.internal.HasCommandLine;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -78,8 +77,7 @@ final class LastGoodValues {
   static String key(ModuleCall<?, ?> call) {
     TaskInstance task = call.instance();
     // The arguments of a restart only name its program, and a delegate's those of a host.
-    boolean isStrict =
-        !(call.spec() instanceof HasCommandLine spec && Restarts.isAllOf(spec.commandLine()));
+    boolean isStrict = !Restarts.isAllOf(call.commandLine());
     return !hasVariables(call) || call.delegate().isPresent()
         ? ""
         : (isStrict ? STRICT : "")

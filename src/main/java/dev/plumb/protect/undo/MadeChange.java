@@ -110,7 +110,7 @@ final class MadeChange {
     this.task = call.instance();
     this.kind = TaskKind.of(call);
     this.description = description;
-    this.commandLine = call.spec() instanceof HasCommandLine spec ? spec.commandLine() : "";
+    this.commandLine = call.commandLine();
     this.machine = call.delegate().orElse(host);
     this.batch = batch;
     this.markers = markers;

@@ -18,10 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Narrows the logs of a host to a {@link Selection}. Without one, they stay whole. */
+/** Narrows the logs of a host to a {@link UndoSelection}. Without one, they stay whole. */
 final class SelectedItems {
 
-  private final Optional<Selection> selection;
+  private final Optional<UndoSelection> selection;
   private final Map<Long, List<MadeChange>> byBatch;
   private final List<MadeChange> others;
   private final Set<String> left = new LinkedHashSet<>();
@@ -29,7 +29,7 @@ final class SelectedItems {
   private final Set<String> stopped = new HashSet<>();
   private boolean isPartial;
 
-  SelectedItems(HostChanges made, Optional<Selection> selection) {
+  SelectedItems(HostChanges made, Optional<UndoSelection> selection) {
     this.selection = selection;
     this.byBatch = made.all.stream().collect(Collectors.groupingBy(each -> each.batch));
     this.others =
@@ -68,7 +68,7 @@ final class SelectedItems {
                     && stopped.contains(thing.name()));
   }
 
-  private boolean stays(UndoLog.Item item, Selection some) {
+  private boolean stays(UndoLog.Item item, UndoSelection some) {
     Restoration restoration = item.restoration();
     List<MadeChange> ofBatch = byBatch.getOrDefault(item.position().batch(), List.of());
     List<MadeChange> own =
@@ -87,17 +87,9 @@ final class SelectedItems {
                         && (makers.contains(each) || has(each, restoration)));
     boolean isSelected =
         makers.isEmpty()
-            ? some.is(Selection.Extent.WHOLE)
+            ? some.is(UndoSelection.Extent.WHOLE)
             : makers.stream().anyMatch(some.changes()::contains);
-    // A service that keeps its changes may use a new directory, which harms nobody.
-    if (isSelected
-        && restoration instanceof FormerFile file
-        && file.before().mode() == 0
-        && others.stream().anyMatch(each -> each.isRestorable)
-        && !makers.isEmpty()
-        && makers.stream()
-            .flatMap(each -> each.paths.stream())
-            .allMatch(use -> use.access() == PathUse.Access.DIRECTORY)) {
+    if (isSelected && isSharedDirectory(restoration, makers)) {
       kept.addAll(makers);
       return true;
     }
@@ -112,6 +104,17 @@ final class SelectedItems {
     return mustStay || !isSelected;
   }
 
+  /** A service that keeps its changes may use a new directory, which harms nobody. */
+  private boolean isSharedDirectory(Restoration item, List<MadeChange> makers) {
+    return item instanceof FormerFile file
+        && file.before().mode() == 0
+        && others.stream().anyMatch(each -> each.isRestorable)
+        && !makers.isEmpty()
+        && makers.stream()
+            .flatMap(each -> each.paths.stream())
+            .allMatch(use -> use.access() == PathUse.Access.DIRECTORY);
+  }
+
   private static boolean has(MadeChange change, Restoration item) {
     return item instanceof FormerFile file
         ? change.has(file.path())
@@ -120,7 +123,7 @@ final class SelectedItems {
 
   /** Returns whether a description of what cannot be taken back is about a selected change. */
   boolean concerns(String stays) {
-    return selection.filter(some -> !some.is(Selection.Extent.WHOLE)).isEmpty()
+    return selection.filter(some -> !some.is(UndoSelection.Extent.WHOLE)).isEmpty()
         || others.stream()
             .noneMatch(each -> !each.description.isEmpty() && stays.startsWith(each.description));
   }

@@ -22,7 +22,7 @@ final class UndoAttempt {
   private final Restorations restorations;
   private final TaskContext context;
   private final UndoRecorder undo;
-  private final Map<HostRun, Selection> chosen;
+  private final Map<HostRun, UndoSelection> chosen;
   private final FailureUndo.Round round;
   private final List<Restorations.Work> work;
   private final SavedRun run;
@@ -40,7 +40,7 @@ final class UndoAttempt {
    */
   UndoAttempt(
       Restorations restorations,
-      Map<HostRun, Selection> chosen,
+      Map<HostRun, UndoSelection> chosen,
       Optional<SavedRun> earlier,
       FailureUndo.Round round) {
     this.restorations = restorations;
@@ -92,7 +92,7 @@ final class UndoAttempt {
     context.events().publish(new Event.TaskStarted("undo", "undo", Place.NONE));
     hosts.forEach(host -> LoginGuard.of(host).beginAgain());
     Runnable restore = () -> unfinished.addAll(unfailed(hosts, () -> plan.run(round.plays(), "")));
-    if (chosen.values().stream().noneMatch(each -> each.is(Selection.Extent.ON_TRIAL))) {
+    if (chosen.values().stream().noneMatch(each -> each.is(UndoSelection.Extent.ON_TRIAL))) {
       undo.without(restore);
       look.accept(hosts);
     } else {
@@ -103,8 +103,8 @@ final class UndoAttempt {
         redo(
             trial,
             hosts.stream()
-                .filter(
-                    host -> Objects.requireNonNull(chosen.get(host)).is(Selection.Extent.ON_TRIAL))
+                .filter(host ->
+                    Objects.requireNonNull(chosen.get(host)).is(UndoSelection.Extent.ON_TRIAL))
                 .filter(host -> unfinished.contains(host) || !hasHelped.test(host))
                 .toList(),
             look);

@@ -5,7 +5,7 @@ import dev.plumb.module.outage.ServiceOrder;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.protect.outage.KnownService;
 import dev.plumb.protect.undo.MadeChange.Lasting;
-import dev.plumb.protect.undo.Selection.Extent;
+import dev.plumb.protect.undo.UndoSelection.Extent;
 import dev.plumb.restore.Thing;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,7 +70,7 @@ final class UndoChoice {
   private final List<MadeChange> foreign;
 
   private final Supplier<List<KnownService>> services;
-  private final Set<Selection> tried = new HashSet<>();
+  private final Set<UndoSelection> tried = new HashSet<>();
   private final Set<MadeChange> undone = new HashSet<>();
   private @Nullable Causes causes;
   private String reason = "they do not lead to what has failed";
@@ -104,12 +104,12 @@ final class UndoChoice {
     reason = leftOut.map("an undo does not repeat "::concat).orElse("an undo did not help");
   }
 
-  void succeeded(Selection attempt) {
+  void succeeded(UndoSelection attempt) {
     undone.addAll(attempt.changes());
   }
 
   /** Returns a test for the titles of the services whose files an attempt restores. */
-  Predicate<String> titles(Selection attempt) {
+  Predicate<String> titles(UndoSelection attempt) {
     return title ->
         attempt.is(Extent.WHOLE)
             || attempt.changes().stream()
@@ -119,14 +119,14 @@ final class UndoChoice {
   }
 
   /** Returns all but what must stay. */
-  Selection whole() {
-    return Selection.of(changes, Extent.WHOLE)
+  UndoSelection whole() {
+    return UndoSelection.of(changes, Extent.WHOLE)
         .with(changes.stream().anyMatch(each -> each.isOfPrune), Extent.STOPS);
   }
 
   /** Returns the whole run, as the user has requested. */
-  Selection all() {
-    return Selection.of(made.all, Extent.WHOLE, Extent.REVOCATIONS, Extent.STOPS);
+  UndoSelection all() {
+    return UndoSelection.of(made.all, Extent.WHOLE, Extent.REVOCATIONS, Extent.STOPS);
   }
 
   /**
@@ -136,55 +136,54 @@ final class UndoChoice {
    * @param hasSuccessor whether the run has started a new service, which may replace a stopped one
    * @param canAskAgain whether each broken thing can show that an attempt has not helped
    */
-  Optional<Selection> next(
+  Optional<UndoSelection> next(
       Damage damage, boolean isLast, boolean hasSuccessor, boolean canAskAgain) {
-    List<Supplier<Optional<Selection>>> attempts = new ArrayList<>();
+    List<Supplier<Stream<UndoSelection>>> attempts = new ArrayList<>();
     if (damage.login() || damage.firewall()) {
-      attempts.add(
-          () -> Optional.of(Selection.of(changes.stream().filter(UndoChoice::isOfWayIn).toList())));
+      attempts.add(() ->
+          Stream.of(UndoSelection.of(changes.stream().filter(UndoChoice::isOfWayIn).toList())));
     }
     if (damage.login()) {
       // Without a login, nobody could mend anything else.
-      attempts.add(() -> Optional.of(whole()));
-      attempts.add(() -> Optional.of(all()));
+      attempts.add(() -> Stream.of(whole(), all()));
     }
     boolean isWayInBroken = damage.login() || WAY_IN.matcher(damage.services().toString()).find();
+    // It needs the causes, which are known only after the comparison of services.
     Supplier<Set<MadeChange>> bans = () -> isWayInBroken ? Set.of() : withCauses(loadedRules());
     if (!damage.services().isEmpty()) {
-      attempts.add(
-          () -> ofServices(damage).flatMap(all -> without(all, union(bound(), bans.get()))));
-      attempts.add(() -> ofServices(damage).flatMap(all -> without(all, bans.get())));
       attempts.add(() ->
-          ofServices(damage)
-              .map(all ->
-                  Collections.disjoint(all.changes(), bans.get())
-                      ? all
-                      : all.with(true, Extent.ON_TRIAL)));
+          ofServices(damage).stream()
+              .flatMap(all ->
+                  smallerFirst(
+                      all,
+                      List.of(union(bound(), bans.get()), bans.get()),
+                      Collections.disjoint(all.changes(), bans.get())
+                          ? all
+                          : all.with(true, Extent.ON_TRIAL))));
     }
     if ((isLast || !tried.isEmpty())
         && !(damage.services().isEmpty() && damage.others().isEmpty())) {
-      attempts.add(() -> ofProxies(damage));
+      attempts.add(() -> ofProxies(damage).stream());
       attempts.add(() ->
-          ofRest(damage)
-              .filter(rest -> !rest.is(Extent.STOPS))
+          ofRest(damage).stream()
               .flatMap(rest ->
-                  without(rest, union(bans.get(), canAskAgain ? ofNewServices() : Set.of()))));
-      attempts.add(() ->
-          ofRest(damage)
-              .map(rest ->
                   rest.is(Extent.STOPS)
-                      ? rest
-                      : rest.with(hasSuccessor && !damage.others().isEmpty(), Extent.STOPS)));
-      attempts.add(() -> ofAccessFiles(damage));
+                      ? Stream.of(rest)
+                      : smallerFirst(
+                          rest,
+                          List.of(union(bans.get(), canAskAgain ? ofNewServices() : Set.of())),
+                          rest.with(hasSuccessor && !damage.others().isEmpty(), Extent.STOPS))));
+      attempts.add(() -> ofAccessFiles(damage).stream());
     }
     return attempts.stream()
-        .flatMap(each -> each.get().stream())
+        .flatMap(Supplier::get)
         .filter(each ->
             tried.isEmpty()
                 || each.is(Extent.REVOCATIONS)
                 || each.changes().stream()
                     .anyMatch(one -> one.isRestorable && !undone.contains(one)))
-        .map(each -> new Selection(union(each.changes(), undone), each.extent(), damage.stopped()))
+        .map(each ->
+            new UndoSelection(union(each.changes(), undone), each.extent(), damage.stopped()))
         .map(each -> each.with(isWayInBroken, Extent.LOGIN))
         .filter(each ->
             tried.stream()
@@ -212,7 +211,7 @@ final class UndoChoice {
         .find();
   }
 
-  private Optional<Selection> ofServices(Damage damage) {
+  private Optional<UndoSelection> ofServices(Damage damage) {
     Set<KnownService> group =
         causes().sharing(causes().services().stream().filter(damage::has).toList());
     Set<MadeChange> leading = leadingTo(group);
@@ -228,7 +227,7 @@ final class UndoChoice {
       return Optional.empty();
     }
     return Optional.of(
-        Selection.of(leading)
+        UndoSelection.of(leading)
             .with(
                 (!working.isEmpty() || !hasFiles)
                     && lasting(Lasting.HIDDEN).isPresent()
@@ -236,14 +235,21 @@ final class UndoChoice {
                 Extent.ON_TRIAL));
   }
 
+  /** Returns an attempt without each of some sets in turn, and then its last form. */
+  private static Stream<UndoSelection> smallerFirst(
+      UndoSelection all, List<Set<MadeChange>> spared, UndoSelection last) {
+    return Stream.concat(
+        spared.stream().flatMap(some -> without(all, some).stream()), Stream.of(last));
+  }
+
   /** Returns a smaller attempt, unless it is the same or has no file left. */
-  private static Optional<Selection> without(Selection all, Set<MadeChange> spared) {
+  private static Optional<UndoSelection> without(UndoSelection all, Set<MadeChange> spared) {
     Set<MadeChange> rest = new HashSet<>(all.changes());
     return Optional.of(rest)
         .filter(some ->
             some.removeAll(spared)
                 && some.stream().anyMatch(each -> each.isRestorable && !each.paths.isEmpty()))
-        .map(some -> new Selection(some, all.extent(), all.revived()));
+        .map(some -> new UndoSelection(some, all.extent(), all.revived()));
   }
 
   /**
@@ -266,7 +272,7 @@ final class UndoChoice {
         .collect(Collectors.toSet());
   }
 
-  /** Returns the changes that have started a service for the first time, and their files. */
+  /** Returns the changes that have started a service which did not run, and their files. */
   private Set<MadeChange> ofNewServices() {
     List<MadeChange> starts = changes.stream().filter(each -> each.startsService).toList();
     return union(
@@ -278,7 +284,7 @@ final class UndoChoice {
   }
 
   /** A site can fail by its proxy, whose files no lasting change binds. */
-  private Optional<Selection> ofProxies(Damage damage) {
+  private Optional<UndoSelection> ofProxies(Damage damage) {
     Set<KnownService> proxies =
         causes().services().stream()
             .filter(each ->
@@ -288,14 +294,14 @@ final class UndoChoice {
     Set<MadeChange> leading = leadingTo(proxies);
     boolean hasOthers =
         changes.stream().anyMatch(each -> each.isRestorable && !leading.contains(each));
-    return Optional.of(Selection.of(leading).with(hasOthers, Extent.ON_TRIAL))
+    return Optional.of(UndoSelection.of(leading).with(hasOthers, Extent.ON_TRIAL))
         .filter(
             _ -> !damage.others().isEmpty() && leading.stream().anyMatch(each -> each.isRestorable))
         .filter(_ -> lasting(Lasting.HIDDEN).isPresent());
   }
 
   /** Returns what may lead to something broken, although no evidence shows that. */
-  private Optional<Selection> ofRest(Damage damage) {
+  private Optional<UndoSelection> ofRest(Damage damage) {
     Set<KnownService> all = Set.copyOf(causes().services());
     if (isBlockedByMigration(all)) {
       return Optional.empty();
@@ -321,18 +327,18 @@ final class UndoChoice {
       boolean _ = isBlockedByLasting();
       return Optional.empty();
     }
-    Selection rest =
+    UndoSelection rest =
         damage.others().isEmpty()
-            ? Selection.of(unattributed())
+            ? UndoSelection.of(unattributed())
             : groups.stream()
                 .findFirst()
-                .map(group -> Selection.of(leadingTo(group)))
+                .map(group -> UndoSelection.of(leadingTo(group)))
                 .orElse(whole());
     return Optional.of(rest.with(true, Extent.ON_TRIAL));
   }
 
   /** A daemon can fail at a file such as pg_hba.conf. */
-  private Optional<Selection> ofAccessFiles(Damage damage) {
+  private Optional<UndoSelection> ofAccessFiles(Damage damage) {
     Set<KnownService> down =
         causes().services().stream().filter(damage::has).collect(Collectors.toSet());
     List<MadeChange> leading =
@@ -341,12 +347,12 @@ final class UndoChoice {
                 each -> each.paths.stream().anyMatch(use -> Thing.grantsAccess(use.path().value())))
             .filter(undone::contains)
             .toList();
-    return Optional.of(Selection.of(leading, Extent.REVOCATIONS, Extent.ON_TRIAL))
+    return Optional.of(UndoSelection.of(leading, Extent.REVOCATIONS, Extent.ON_TRIAL))
         .filter(_ -> !leading.isEmpty());
   }
 
   /** Returns the whole run after a failed task, unless a part of it would stay or is at work. */
-  Optional<Selection> ofUnfinished() {
+  Optional<UndoSelection> ofUnfinished() {
     if (lasting(Lasting.PERHAPS).isPresent()) {
       reason = "an undo cannot take back " + lasting(Lasting.PERHAPS).get().description;
       return Optional.empty();

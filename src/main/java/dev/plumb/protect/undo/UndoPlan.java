@@ -59,7 +59,7 @@ public final class UndoPlan {
   private final List<Restorations.Work> work;
   private final SavedRun run;
   private final UndoRecorder undo;
-  private final Function<HostRun, Optional<Selection>> selections;
+  private final Function<HostRun, Optional<UndoSelection>> selections;
 
   private final Map<HostName, SelectedItems> unselected = new ConcurrentHashMap<>();
 
@@ -108,7 +108,7 @@ public final class UndoPlan {
       SavedRun run,
       List<Restorations.Work> work,
       boolean isOwn,
-      Function<HostRun, Optional<Selection>> selections) {
+      Function<HostRun, Optional<UndoSelection>> selections) {
     this.run = run;
     this.selections = selections;
     this.undo = restorations.shared().tasks().feature(UndoRecorder.class);
@@ -147,7 +147,7 @@ public final class UndoPlan {
     return selections
         .apply(host)
         .map(some ->
-            some.is(Selection.Extent.WHOLE)
+            some.is(UndoSelection.Extent.WHOLE)
                 || some.changes().stream().anyMatch(each -> each.markers.contains(marker)))
         .orElse(true);
   }

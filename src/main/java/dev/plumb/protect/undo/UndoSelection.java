@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  *
  * @param revived the names of the stopped services that it starts again
  */
-record Selection(Set<MadeChange> changes, Set<Extent> extent, Set<String> revived) {
+record UndoSelection(Set<MadeChange> changes, Set<Extent> extent, Set<String> revived) {
 
   /** What an attempt does beyond its changes. */
   enum Extent {
@@ -35,18 +35,18 @@ record Selection(Set<MadeChange> changes, Set<Extent> extent, Set<String> revive
   private static final Pattern LOGIN_SETTINGS =
       Pattern.compile("/etc/(ssh/(?!ssh_config).+|security/access\\..+|hosts\\.(allow|deny))");
 
-  static Selection of(Collection<MadeChange> changes, Extent... extent) {
-    return new Selection(Set.copyOf(changes), Set.of(extent), Set.of());
+  static UndoSelection of(Collection<MadeChange> changes, Extent... extent) {
+    return new UndoSelection(Set.copyOf(changes), Set.of(extent), Set.of());
   }
 
   boolean is(Extent one) {
     return extent.contains(one);
   }
 
-  Selection with(boolean holds, Extent one) {
+  UndoSelection with(boolean holds, Extent one) {
     Set<Extent> all = new HashSet<>(extent);
     boolean _ = holds ? all.add(one) : all.remove(one);
-    return new Selection(changes, all, revived);
+    return new UndoSelection(changes, all, revived);
   }
 
   /** Returns whether it has something to restore or to start. */
