@@ -236,6 +236,30 @@ class TaskKindsTest extends TeamFixture {
   }
 
   @Test
+  void namesNoRestartWhoseArgumentsACheckDoesNotKnow() {
+    declare(
+        "{name: pick, command: touch ~picked, register: it}",
+        "{name: load, command: 'systemctl restart ${it.stdout}'}",
+        "{name: other, command: 'touch ${it.stdout}'}",
+        "{" + CODE + "}");
+
+    assertThat(plumb(2, "check site.yml -e v=good").replaceFirst("(?s).*no undo takes", ""))
+        .contains("other (")
+        .doesNotContain("load (");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GIT_SSH=ssh cp ~code ~built", "cp ~code ~built # for pam and nft"})
+  void takesNoWordOfABuildForAChangeOfTheWayIn(String line) {
+    sh("printf good >~code");
+    declare("{" + CODE + "}", "{shell: '%s', %s}".formatted(line, REPEATABLE), "fail: {}");
+
+    assertThat(deploy(3, "bad")).contains("one is undone.");
+
+    assertThat(file("built")).hasContent("good");
+  }
+
+  @Test
   void refusesAnUnknownKindBeforeAnyChange() {
     declare("first", "{command: touch ~built, vars: {plumb_kind: repeatible}}");
 

@@ -20,6 +20,7 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** How the change of a call can be taken back. This class alone decides that. */
@@ -42,6 +43,8 @@ public enum TaskKind {
   /** The variable by which an author states one of the first four. */
   public static final String VARIABLE = "plumb_kind";
 
+  private static final Pattern INTERPOLATION = Pattern.compile("\\$\\{[^{}]*}|\\{\\{[^{}]*}}");
+
   private static final List<TaskKind> DECLARABLE =
       List.of(READ_ONLY, REPEATABLE, PERMANENT, MIGRATION);
 
@@ -57,6 +60,23 @@ public enum TaskKind {
                     || call.module() instanceof OpaqueModule
                     || (kind == REPEATABLE && (call.instance().isHandler() || !call.mayManage()))))
         .orElse(own);
+  }
+
+  /** Returns the kind of a task whose arguments a check cannot render. */
+  public static TaskKind ofUnrendered(TaskInstance instance) {
+    Task task = instance.task();
+    if (!task.has(ModuleTrait.TAKES_COMMAND_LINE)) {
+      return declared(instance).orElse(MANAGED);
+    }
+    String line =
+        task.args() instanceof Value.Entries args
+            ? args.get("cmd").map(Value::toString).orElse("")
+            : task.args().toString();
+    return declared(instance)
+        .orElse(
+            Restarts.isAllOf(INTERPOLATION.matcher(line).replaceAll("word"))
+                ? REPEATABLE
+                : UNKNOWN);
   }
 
   /** Returns whether a call reads, waits, or has {@code changed_when: false} for a command. */

@@ -15,7 +15,6 @@ import dev.plumb.engine.task.HostCall;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskOnHost;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.project.playbook.Task;
 import java.util.Collections;
@@ -68,9 +67,7 @@ public final class IrreversibleTasks implements Feature {
     TaskKind kind =
         item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
             ? TaskKind.of(call)
-            : TaskKind.declared(on.instance())
-                .orElse(
-                    task.has(ModuleTrait.TAKES_COMMAND_LINE) ? TaskKind.UNKNOWN : TaskKind.MANAGED);
+            : TaskKind.ofUnrendered(on.instance());
     String what =
         switch (kind) {
           case READ_ONLY, REPEATABLE, MANAGED -> "";

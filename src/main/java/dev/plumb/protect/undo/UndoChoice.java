@@ -7,6 +7,7 @@ import dev.plumb.protect.outage.KnownService;
 import dev.plumb.protect.undo.MadeChange.Lasting;
 import dev.plumb.protect.undo.UndoSelection.Extent;
 import dev.plumb.restore.Thing;
+import dev.plumb.shell.SimpleCommand;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -203,7 +204,10 @@ final class UndoChoice {
         .matcher(
             task.module()
                 + " "
-                + change.commandLine
+                + SimpleCommand.in(List.of(change.commandLine + "\n")).stream()
+                    .flatMap(each -> each.program().stream())
+                    .filter(name -> !name.equals("ssh"))
+                    .toList()
                 + " "
                 + change.paths
                 + change.inputs
