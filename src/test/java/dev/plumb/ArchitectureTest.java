@@ -771,6 +771,7 @@ class ArchitectureTest {
           row(
               "tool.adopt",
               "plumb adopt: the state of a host as edits of the project",
+              "protect",
               "shell",
               "prune..",
               "restore..",

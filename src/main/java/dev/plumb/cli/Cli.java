@@ -32,6 +32,7 @@ import dev.plumb.cli.fleet.FleetCommand;
 import dev.plumb.cli.fleet.WorkerCommand;
 import dev.plumb.cli.option.BadOptionException;
 import dev.plumb.cli.option.LinkedProject;
+import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.SettingErrors;
 import dev.plumb.cli.run.AbortedRun;
 import dev.plumb.cli.startup.TrainCommand;
@@ -200,10 +201,13 @@ public final class Cli {
           innermost = parse(words);
         }
         ParseResult typed = innermost;
-        if (words.addAll(1, command.defaults(innermost, environment))) {
+        ProcessEnvironment project = ProjectSettings.around(typed, environment);
+        if (words.addAll(1, command.defaults(innermost, project))) {
           innermost = parse(words);
+          // A plan or a recorded run may have named the playbook.
+          project = ProjectSettings.around(innermost, project);
         }
-        return run(command, innermost, typed);
+        return new Cli(project, isWarm).run(command, innermost, typed);
       } catch (BadInputException e) {
         AbortedRun.report(innermost, e.diagnostics(), ExitStatus.BAD_INPUT, environment);
         throw e;

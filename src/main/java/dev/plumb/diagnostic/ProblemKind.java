@@ -22,7 +22,7 @@ public enum ProblemKind {
   INCLUDE_CYCLE("Include cycle"),
   TOO_MANY_INCLUDES("Too many includes"),
   PLAY_WITHOUT_HOSTS("Play without hosts"),
-  UNSAFE_SETTINGS("Unsafe settings ignored"),
+
   /** A failure that only a fleet's worker has. It is neither ignored nor rescued. */
   NO_CONTROL_MACHINE("Control machine not available"),
   /** A name in a host pattern that the inventory lacks. */

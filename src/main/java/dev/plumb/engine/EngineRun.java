@@ -27,6 +27,7 @@ import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.Digits;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.time.Clock;
 import java.time.Duration;
@@ -457,6 +458,15 @@ public final class EngineRun {
 
   public String hostPattern(Play play) {
     return targets.patternOf(play);
+  }
+
+  /** Returns all hosts of a play; none if its pattern is not known yet. */
+  public List<HostName> hostsWithoutLimit(Play play) {
+    try {
+      return inventory.current().match(hostPattern(play), Place.NONE, _ -> {});
+    } catch (BadInputException | UnknownValueException _) {
+      return List.of();
+    }
   }
 
   public List<PlayRun> resolvePlays() {

@@ -5,6 +5,7 @@ import dev.plumb.project.playbook.Play;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a run does with the records on its hosts.
@@ -22,7 +23,21 @@ public record RecordOptions(
     boolean safe,
     boolean findsLeftovers,
     Optional<Part> part,
-    Settle settle) {
+    Settle settle,
+    Set<Safeguard> safeguards) {
+
+  /** What a run does beyond its playbooks, unless an option or a setting switches it off. */
+  public enum Safeguard {
+    /** It asks the sites of its hosts before and after. */
+    SITES,
+    /** It refuses to revert what a newer commit has applied. */
+    NEWER_WORK,
+    /** A check does not call a host right on which a leftover grants access. */
+    ACCESS,
+    /** The hosts outside its limit have facts. */
+    OTHER_FACTS
+  }
+
   /**
    * A part of a run.
    *
@@ -34,11 +49,22 @@ public record RecordOptions(
   public static final RecordOptions NONE = new RecordOptions(0, false, false);
 
   public RecordOptions(int keepUndo, boolean undoOnFailure, boolean findsLeftovers) {
-    this(keepUndo, undoOnFailure, false, findsLeftovers, Optional.empty(), Settle.FIXED);
+    this(keepUndo, undoOnFailure, false, findsLeftovers, Optional.empty(), Settle.FIXED, Set.of());
   }
 
   public RecordOptions with(Settle other) {
-    return new RecordOptions(keepUndo, undoOnFailure, safe, findsLeftovers, part, other);
+    return new RecordOptions(
+        keepUndo, undoOnFailure, safe, findsLeftovers, part, other, safeguards);
+  }
+
+  public boolean has(Safeguard safeguard) {
+    return safeguards.contains(safeguard);
+  }
+
+  /** Returns those of a check beside the run, which saves nothing. */
+  public RecordOptions ofCheck(boolean isSafe) {
+    return new RecordOptions(
+        0, false, isSafe, findsLeftovers, Optional.empty(), settle, safeguards);
   }
 
   /** Returns whether an outage fails its host, which may then be undone. */

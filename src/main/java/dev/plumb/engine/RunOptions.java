@@ -237,13 +237,15 @@ public record RunOptions(
         variables,
         new ProbeOptions(
             probes.lookahead(), probes.runQueries(), probes.readOnlyTasks(), probes.goal(), true),
-        new RecordOptions(
-            0, false, true, records.findsLeftovers(), Optional.empty(), records.settle()));
+        records.ofCheck(true));
   }
 
   /** Returns the options of the check after a safe apply that has postponed tasks. */
   public RunOptions verifying() {
-    return checking(probes.goal()).with(RecordOptions.NONE);
+    return checking(probes.goal())
+        .with(
+            new RecordOptions(
+                0, false, false, false, Optional.empty(), records.settle(), records.safeguards()));
   }
 
   /** Returns the options of a check that a prune makes. */
@@ -260,7 +262,7 @@ public record RunOptions(
         variables,
         new ProbeOptions(
             probes.lookahead(), probes.runQueries(), probes.readOnlyTasks(), goal, false),
-        new RecordOptions(0, false, records.findsLeftovers()));
+        records.ofCheck(false));
   }
 
   /** Returns the options of a run that asks some hosts all questions of a playbook, beside this. */

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * @param annotations standard output for commands to GitHub, which the other streams disarm
  * @param terminals which of the streams are terminals
  * @param variables the environment variables
+ * @param settingsDirectory where the settings of the project are
  * @param home the directory of the launcher, which contains the playbooks that plumb ships
  * @param redaction the secrets known so far
  * @param connections those of earlier runs
@@ -54,6 +55,7 @@ public record ProcessEnvironment(
     ColorMode colors,
     Map<String, String> variables,
     Path workingDirectory,
+    Path settingsDirectory,
     Optional<Path> home,
     Prompter prompter,
     Redaction redaction,
@@ -111,6 +113,7 @@ public record ProcessEnvironment(
         ColorMode.AUTO,
         variables,
         workingDirectory,
+        workingDirectory,
         home,
         new RememberingPrompter(prompter, redaction),
         redaction,
@@ -145,8 +148,29 @@ public record ProcessEnvironment(
         colors,
         variables,
         folder,
+        folder,
         home,
         new RememberingPrompter(other, redaction),
+        redaction,
+        connections,
+        warned);
+  }
+
+  /** Returns the same environment with the settings of another directory. */
+  public ProcessEnvironment withSettingsOf(Path folder) {
+    return new ProcessEnvironment(
+        out,
+        screen,
+        err,
+        errScreen,
+        annotations,
+        terminals,
+        colors,
+        variables,
+        workingDirectory,
+        folder,
+        home,
+        prompter,
         redaction,
         connections,
         warned);
@@ -164,6 +188,7 @@ public record ProcessEnvironment(
         newColors,
         variables,
         workingDirectory,
+        settingsDirectory,
         home,
         newPrompter,
         redaction,

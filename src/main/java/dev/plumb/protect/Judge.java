@@ -8,7 +8,6 @@ import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
-import dev.plumb.module.outage.Settle;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.protect.health.HealthCheck;
 import dev.plumb.protect.outage.HostCheck;
@@ -63,6 +62,7 @@ public final class Judge implements Feature {
             this::validate,
             new FirewallCheck(run, due),
             logins,
+            new DockerRulesCheck(run, due),
             outages,
             outages::awaitYoung,
             health);
@@ -85,19 +85,28 @@ public final class Judge implements Feature {
     for (HostCheck stage : stages) {
       stage.inspect(batch);
       if (batch.allowsUndo()) {
-        hosts.addAll(outages.takeBlamed());
-        failures.mend(hosts, round, false);
+        mend(hosts, round, false);
       }
     }
     if (!batch.allowsUndo()) {
       return false;
     }
-    failures.mend(hosts, round, true);
+    mend(hosts, round, true);
     List<HostRun> failed = hosts.stream().filter(HostRun::isFailed).toList();
     logins.afterFailure(failed, batch, () -> failures.mend(failed, round, true));
     failed.forEach(host -> failures.recap().summarize(host, health.finding(host.name())));
     plays.forEach(play -> BalancerReturn.run(run, play, failed, this::worksAgain));
     return failed.stream().anyMatch(host -> !host.isUnreachable() || failures.hasLog(host));
+  }
+
+  /** What stays broken after an undo may put the blame on further hosts. */
+  private void mend(Set<HostRun> hosts, FailureUndo.Round round, boolean isLast) {
+    List<HostRun> blamed = outages.takeBlamed();
+    do {
+      hosts.addAll(blamed);
+      failures.mend(hosts, round, isLast);
+      blamed = outages.takeBlamed();
+    } while (!hosts.containsAll(blamed) || blamed.stream().anyMatch(failures::isUnexamined));
   }
 
   /** The services come first, because a restart can mend the others. */
@@ -135,8 +144,10 @@ public final class Judge implements Feature {
   @Override
   public void beforePlays(List<PlayRun> plays) {
     undo.endLogsBy(failures::end);
-    if (options.safe()) {
+    if (options.has(RecordOptions.Safeguard.NEWER_WORK)) {
       context.applied().refuseNewerWork();
+    }
+    if (options.safe()) {
       run.feature(ServiceWatch.class).dead().start();
     }
   }
@@ -175,8 +186,7 @@ public final class Judge implements Feature {
     PlayRun play = batch.play();
     boolean endsPlay = batch.point() == HostBatch.Point.END_OF_PLAY;
     boolean isRolling = !endsPlay || play.target().batches().size() > 1;
-    boolean isCanary =
-        canaries.take(batch) && options.safe() && options.settle().endsWithEvidence();
+    boolean isCanary = canaries.take(batch) && options.safe();
     List<HostRun> hosts =
         batch.hosts().stream()
             .filter(host -> host.isFailed() ? endsPlay && !failures.isJudged(host) : isRolling)
@@ -211,7 +221,7 @@ public final class Judge implements Feature {
             machine -> isLast || failed.contains(machine),
             Optional.of(batch.point()),
             play.target().play(),
-            isCanary ? Settle.CANARY : options.settle(),
+            isCanary ? options.settle().ofCanary() : options.settle(),
             isCanary,
             System.nanoTime()),
         run.plays().subList(0, next));

@@ -23,9 +23,7 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.protect.validate.Validations;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -106,17 +104,7 @@ public final class Preflight implements Feature {
           .end(all, Outcome.refused(newerWork.getFirst()));
       return false;
     }
-    Set<Place> gaps = new HashSet<>();
-    for (TaskResult result : check.failures()) {
-      if (result.status() == Status.FAILED && !isRejection(result) && gaps.add(result.place())) {
-        events.warn(
-            Diagnostic.warning(
-                "Not validated",
-                result.place().withoutText(),
-                "The check before the apply has failed at this task on %s, so the files of later tasks are validated only when they are on the host."
-                    .formatted(result.host())));
-      }
-    }
+
     if (!rejections.isEmpty()) {
       events.publish(
           new Event.PlayStarted(

@@ -54,6 +54,27 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
     }
   }
 
+  /** The list of leftovers names them. */
+  void publishAccess(List<Candidate> leftovers) {
+    Origin origin =
+        leftovers.stream().anyMatch(each -> each.entry().isDropped())
+            ? Origin.DRIFT
+            : Origin.PENDING;
+    TaskResult.PropertyChange difference =
+        new TaskResult.PropertyChange(
+            "access", "granted", "removed by a prune", List.of(), origin, Optional.empty());
+    events.publish(
+        new Event.TaskEnded(
+            result(
+                Leftover.ACCESS_TASK,
+                Optional.empty(),
+                Status.CHANGED,
+                List.of(difference),
+                Optional.empty()),
+            false));
+    host.count(Status.CHANGED, Excuse.NONE);
+  }
+
   private void publish(String task, List<Candidate> all) {
     if (all.isEmpty()) {
       return;

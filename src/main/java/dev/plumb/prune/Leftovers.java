@@ -97,6 +97,7 @@ public final class Leftovers implements Feature {
                   TaskContext context = run.shared().tasks();
                   if (context.mode().check()) {
                     publishDrift(run, additions, project, found);
+                    publishAccess(run, additions, found);
                   }
                   LeftoverSearch.publish(
                       found,
@@ -130,6 +131,25 @@ public final class Leftovers implements Feature {
     others.get().stream()
         .takeWhile(_ -> !context.interruption().isRequested())
         .forEach(other -> checks.consult(other, withAdditions));
+  }
+
+  private static void publishAccess(
+      EngineRun run, AdditionSearch additions, SortedMap<HostName, List<Candidate>> found) {
+    SortedMap<HostName, List<Candidate>> granting = new TreeMap<>(found);
+    granting.replaceAll((_, all) -> all.stream().filter(Candidate::leavesAccess).toList());
+    granting.values().removeIf(List::isEmpty);
+    if (granting.isEmpty() || !run.options().records().has(RecordOptions.Safeguard.ACCESS)) {
+      return;
+    }
+    EventPublisher events = run.shared().tasks().events();
+    Play play = additions.lastPlay(granting.firstKey());
+    events.publish(
+        new Event.PlayStarted(play.name(), play.place(), List.copyOf(granting.keySet())));
+    events.publish(
+        new Event.TaskStarted(
+            Leftover.ACCESS_TASK, Places.VARIABLE, additions.placeOf(granting.firstKey())));
+    granting.forEach((host, own) ->
+        new AdditionResults(additions, run.host(host).orElseThrow(), events).publishAccess(own));
   }
 
   /** Takes the drift out of the lists. */

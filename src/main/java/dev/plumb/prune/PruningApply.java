@@ -78,7 +78,8 @@ public final class PruningApply implements RunExecutor {
                     records.safe(),
                     true,
                     Optional.empty(),
-                    records.settle()));
+                    records.settle(),
+                    records.safeguards()));
         ended =
             merged(
                 applied,

@@ -2,7 +2,6 @@ package dev.plumb.report;
 
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
-import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.value.HostName;
@@ -49,7 +48,7 @@ public final class RunSummary {
       add(sentence, numbers, problem, problem.toString(), separator);
       separator = ", ";
     }
-    long down = run.outages().stream().filter(Outage::isDown).count();
+    long down = run.outages().stream().filter(each -> each.isDown() && !each.isRejection()).count();
     return down == 0
         ? sentence.toString()
         : sentence + "; " + down + (down == 1 ? " service down" : " services down");

@@ -3,6 +3,11 @@ package dev.plumb.value;
 /** The source of a file's content, with its name. */
 public sealed interface FileSource {
 
+  /** The arguments of a module that can give the modes of its source to the files on the host. */
+  interface ModeUser {
+    boolean usesSourceModes();
+  }
+
   /** Returns the file name to use in a target folder. */
   String name();
 

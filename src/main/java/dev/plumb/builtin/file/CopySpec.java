@@ -79,7 +79,7 @@ record CopySpec(
     ValidationCommand.Option validation,
     FileLabels labels,
     Language language)
-    implements LabelledModule.Labelled, PlacesContents {
+    implements LabelledModule.Labelled, PlacesContents, FileSource.ModeUser {
 
   // Arguments: the file, its digest, a further validation.
   private static final String HAS_CHECKSUM =
@@ -172,5 +172,10 @@ record CopySpec(
   @Override
   public boolean canSetContext() {
     return !(src.orElse(null) instanceof FileSource.Folder);
+  }
+
+  @Override
+  public boolean usesSourceModes() {
+    return access.mode().filter(mode -> mode.change().isEmpty()).isPresent();
   }
 }

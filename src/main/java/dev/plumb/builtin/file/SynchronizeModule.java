@@ -95,7 +95,12 @@ public final class SynchronizeModule
           boolean decrypt,
       PatternFiles patternFiles,
       Language language)
-      implements StatesEffects {
+      implements StatesEffects, FileSource.ModeUser {
+
+    @Override
+    public boolean usesSourceModes() {
+      return AnsibleRule.UPLOAD_FOLLOWS_RSYNC_OPTIONS.appliesTo(language);
+    }
 
     Spec {
       if (!rsync.remoteSrc()) {

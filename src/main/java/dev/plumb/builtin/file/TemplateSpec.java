@@ -74,7 +74,7 @@ record TemplateSpec(
     FileLabels labels,
     Language language,
     @Canonical.Omitted CorrectedTemplate corrected)
-    implements LabelledModule.Labelled, PlacesContents {
+    implements LabelledModule.Labelled, PlacesContents, FileSource.ModeUser {
 
   private static final Pattern ENDING = Pattern.compile("\\.ftlh?$");
 
@@ -261,5 +261,10 @@ record TemplateSpec(
         validation,
         labels,
         language);
+  }
+
+  @Override
+  public boolean usesSourceModes() {
+    return access.mode().filter(mode -> mode.change().isEmpty()).isPresent();
   }
 }

@@ -9,6 +9,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.AsksServers;
+import dev.plumb.module.internal.AwaitedPort;
 import dev.plumb.module.internal.ChangesNothing;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -99,7 +100,12 @@ public final class WaitForModule
           List<ConnectionState> activeConnectionStates,
       @Arg(doc = "For drained: hosts whose IPv4 connections do not count.", example = "[192.0.2.5]")
           List<String> excludeHosts)
-      implements AsksServers {
+      implements AsksServers, AwaitedPort {
+
+    @Override
+    public Optional<String> addressOf(int wanted) {
+      return port.filter(own -> own == wanted && state == Awaited.STARTED).map(_ -> host);
+    }
 
     Spec {
       if (port.isPresent() && path.isPresent()) {

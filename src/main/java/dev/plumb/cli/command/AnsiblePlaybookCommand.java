@@ -1,6 +1,7 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
+import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
@@ -20,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -96,7 +98,8 @@ public record AnsiblePlaybookCommand(Function<List<String>, ParseResult> parser)
 
   /** The run is recorded as an apply, so that it can be resumed as one. */
   private static List<String> asApply(ParseResult given) {
-    List<String> words = new ArrayList<>(List.of("apply", "--ansible", "--ansible-plugins"));
+    List<String> words =
+        new ArrayList<>(List.of("apply", "--ansible", "--ansible-plugins", HostOptions.AS_ANSIBLE));
     for (OptionSpec option : new LinkedHashSet<>(given.matchedOptions())) {
       String name = Flags.name(option);
       if (option.arity().max() == 0) {
@@ -113,6 +116,10 @@ public record AnsiblePlaybookCommand(Function<List<String>, ParseResult> parser)
   private int apply(List<String> words, ProcessEnvironment environment) {
     PlaybookCommand apply = new PlaybookCommand.Apply();
     words.addAll(1, apply.defaults(parser.apply(words), environment));
+    // What would give another result or status than Ansible's needs its option or setting.
+    Stream.of("safe", "validate")
+        .filter(name -> !words.contains("--" + name) && !words.contains("--no-" + name))
+        .forEach(name -> words.add(1, "--no-" + name));
     AnsibleRecap recap = new AnsibleRecap();
     PlaybookCommand.Options options = apply.options(parser.apply(words), environment);
     if (options.listing().equals(Optional.of("--syntax-check"))) {

@@ -97,6 +97,11 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
   }
 
   private String writeProject(Path target, Path shown) {
+    if (StarterProject.existsIn(target)) {
+      int _ = StarterProject.settings(target).writeTo(target);
+      return "Wrote %s, and left the project as it is. Add .plumb to your .gitignore.\n"
+          .formatted(shown.resolve("plumb.yml").normalize());
+    }
     boolean hasGitignore =
         Files.exists(target.resolve(StarterProject.GITIGNORE), LinkOption.NOFOLLOW_LINKS);
     int files = StarterProject.project(schema.get(), !hasGitignore, target).writeTo(target);

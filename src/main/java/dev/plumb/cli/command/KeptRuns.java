@@ -213,7 +213,7 @@ final class KeptRuns {
                 || each.runs().stream().anyMatch(by -> hides(by, latest)))) {
       throw new BadInputException(
           "Last run not kept",
-          "The last run that changed these hosts had no keep_undo, an older plumb, or other names for them. To undo an earlier one, name its ID:"
+          "The last run that changed these hosts had keep_undo: 0, an older plumb, or other names for them. To undo an earlier one, name its ID:"
               + candidates());
     }
     return !latest.undoes().isEmpty() && logsOf(latest).anyMatch(each -> !each.finished())

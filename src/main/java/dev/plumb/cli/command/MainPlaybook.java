@@ -63,7 +63,6 @@ final class MainPlaybook {
                         + remedy(environment))));
   }
 
-  /** Settings and the inventory are read from the working directory only. */
   private static String remedy(ProcessEnvironment environment) {
     Path here = environment.workingDirectory().toAbsolutePath().normalize();
     return ProjectSettings.directoryAround(here)

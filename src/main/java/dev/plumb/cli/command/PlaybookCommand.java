@@ -47,6 +47,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
@@ -134,6 +135,13 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
           "Apply the plan only if the plans in DIR have all its changes.",
           "--reviewed");
       declareSafe(spec);
+      declareOlder(spec);
+      spec.addOption(
+          OptionSpec.builder(HostOptions.AS_ANSIBLE)
+              .type(boolean.class)
+              .arity("0")
+              .hidden(true)
+              .build());
       Flags.flag(
           spec, "Return a host that fails to its state before the run.", "--undo-on-failure");
       Flags.flag(spec, "Then remove leftovers and undeclared things, without asking.", PRUNE);
@@ -195,9 +203,8 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       return plan.isPresent()
           ? Stream.concat(
                   RunWords.withoutRepeated(plan.get().arguments(environment), given).stream(),
-                  Stream.of("--safe")
-                      .filter(_ ->
-                          !Flags.has(given, "--safe") && ProjectSettings.isOn("safe", environment)))
+                  ProjectSettings.asArguments(given, "--safe"::equals, environment).stream()
+                      .filter(word -> word.endsWith("-safe")))
               .toList()
           : new RunHistory(environment)
               .wordsToResume(resumed.get(), recorded -> RunWords.withoutRepeated(recorded, given));
@@ -281,6 +288,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       Flags.value(
           spec, "NAME", "Name of the lab, if there are several; implies --lab.", "--lab-name");
       declareSafe(spec);
+      declareOlder(spec);
       HostOptions.declareFleet(spec);
       declareRun(spec);
     }
@@ -317,9 +325,9 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     HostOptions.declare(spec);
     Flags.flag(
         spec,
-        "Let a check run validators, such as nginx -t, on the files as they would be.",
+        "Let a check run validators, such as nginx -t, on the files as they would be (default).",
         "--validate");
-    Flags.flag(spec, "Override --validate and its setting.", "--no-validate");
+    Flags.flag(spec, "Run no validators in a check.", "--no-validate");
     declareTags(spec);
     Flags.flag(spec, "Run handlers also on hosts where a task failed.", "--force-handlers");
     ReportOptions.declare(spec);
@@ -344,8 +352,12 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
   }
 
   static void declareSafe(CommandSpec spec) {
-    Flags.flag(spec, "Validate first, and undo a host on which something stops working.", "--safe");
-    Flags.flag(spec, "Override --safe and its setting.", "--no-safe");
+    Flags.flag(spec, "Validate first, and take back what breaks a host (default).", "--safe");
+    Flags.flag(spec, "Do neither; an outage is only a warning.", "--no-safe");
+  }
+
+  private static void declareOlder(CommandSpec spec) {
+    Flags.flag(spec, "Apply a checkout that is older than what the hosts have.", "--allow-older");
   }
 
   static void declareTags(CommandSpec spec) {

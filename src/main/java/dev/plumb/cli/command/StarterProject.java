@@ -1,17 +1,20 @@
 package dev.plumb.cli.command;
 
+import dev.plumb.diagnostic.InputFile;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Value;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The files of a small working project, and of a new role. */
 final class StarterProject {
@@ -20,8 +23,6 @@ final class StarterProject {
   static final String SCHEMA = "plumb.schema.json";
   static final String GITIGNORE = ".gitignore";
 
-  private static final String HEALTH = "health.yml";
-
   private static final List<String> ROLE_FILES =
       List.of(
           "defaults/main.yml",
@@ -29,6 +30,8 @@ final class StarterProject {
           "handlers/main.yml",
           "templates/app.conf.ftl",
           "tests/verify.yml");
+
+  private static final Pattern PLAY = Pattern.compile("(?m)^(- \\{?|  )(hosts|import_playbook):");
 
   private StarterProject() {}
 
@@ -39,14 +42,11 @@ final class StarterProject {
    */
   static NewFiles project(Value schema, boolean withGitignore, Path directory) {
     NewFiles files = role(ROLE, true);
-    String settings = read("project/plumb.yml", ROLE);
-    if (Files.exists(directory.resolve(HEALTH), LinkOption.NOFOLLOW_LINKS)) {
-      // The directory's own playbook of that name may change hosts.
-      settings = settings.replace("health: ", "# health: ");
-    } else {
-      files.add(HEALTH, schemaHint("") + read("project/" + HEALTH, ROLE));
-    }
-    files.add("plumb.yml", settings + projectSetting(directory));
+    files.add(
+        "plumb.yml",
+        read("project/plumb.yml", ROLE)
+            + "inventory: inventory/hosts.yml\n# What FreeMarker would silently misread is an error.\nstrict_templates: true\n"
+            + projectSetting(directory));
     files.add("inventory/hosts.yml", read("project/inventory/hosts.yml", ROLE));
     files.add("site.yml", schemaHint("") + read("project/site.yml", ROLE));
 
@@ -54,6 +54,37 @@ final class StarterProject {
     if (withGitignore) {
       files.add(GITIGNORE, read("project/gitignore", ROLE));
     }
+    return files;
+  }
+
+  /** Returns whether a directory has playbooks, or what only they would use. */
+  static boolean existsIn(Path directory) {
+    File[] files = directory.toFile().listFiles();
+    return files != null
+        && Stream.of(files)
+            .anyMatch(file ->
+                file.getName()
+                        .matches(
+                            "ansible\\.cfg|site\\.ya?ml|inventory|playbooks|roles|(group|host)_vars")
+                    || (file.getName().matches(".*\\.ya?ml") && hasPlay(file.toPath())));
+  }
+
+  private static boolean hasPlay(Path file) {
+    try {
+      return PLAY.matcher(InputFile.text(file)).find();
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Returns what such a directory lacks. Only Ansible's projects have its configuration. */
+  static NewFiles settings(Path directory) {
+    NewFiles files = new NewFiles();
+    files.add(
+        "plumb.yml",
+        read("project/plumb.yml", ROLE)
+            + (Files.exists(directory.resolve("ansible.cfg")) ? "ansible: true\n" : "")
+            + projectSetting(directory));
     return files;
   }
 

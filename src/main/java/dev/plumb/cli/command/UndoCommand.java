@@ -97,6 +97,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
     }
     spec.addOption(OptionSpec.builder(RECALLED_RUN).type(String.class).hidden(true).build());
     spec.addOption(OptionSpec.builder(OWN_VARS).type(int.class).hidden(true).build());
+    PlaybookCommand.declareSafe(spec);
     HostOptions.declare(spec);
     HostOptions.declareFleet(spec);
     ReportOptions.declare(spec);
@@ -343,9 +344,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                   .formatted(all.size() - shown.size()));
     }
     if (all.isEmpty() && kept.problems().isEmpty()) {
-      environment
-          .out()
-          .println("The hosts have kept no former state. The setting keep_undo lets them.");
+      environment.out().println("The hosts have kept no former state.");
     }
     environment.printProblems(kept.problems());
     return (kept.lacksHosts() ? ExitStatus.UNREACHABLE : ExitStatus.DONE).number();

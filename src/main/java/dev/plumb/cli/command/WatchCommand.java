@@ -73,6 +73,7 @@ public final class WatchCommand implements Subcommand<WatchCommand.Options> {
         "With --repair: also remove what is undeclared in exclusive places.",
         PlaybookCommand.PRUNE);
     ReportOptions.declareDifferences(spec);
+    PlaybookCommand.declareSafe(spec);
     HostOptions.declare(spec);
     PlaybookCommand.declareTags(spec);
     ReportOptions.declare(spec);

@@ -135,6 +135,7 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
                 process.home(),
                 this::answer)
             .withColors(process.style().colors() ? ColorMode.ALWAYS : ColorMode.NEVER)
+            .withSettingsOf(process.settingsDirectory())
             .withConnections(connections);
     Result result = runReportingErrors(repair, pruned, environment);
     Stream.of(environment.out(), environment.screen(), environment.err())

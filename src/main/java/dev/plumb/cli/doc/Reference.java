@@ -110,7 +110,7 @@ public final class Reference {
   private static final Map<String, String> OTHER_SETTINGS =
       Map.of(
           ProjectSettings.HEALTH,
-          "Playbook that only reads. Each of its tasks that passes before a change must pass afterwards.",
+          "Playbook that only reads. Each of its tasks that passes before a change must pass afterwards. false also keeps plumb from asking the sites of the hosts.",
           "modules",
           "Directories of YAML modules, and jars of Java modules.",
           ProjectSettings.PROJECT,

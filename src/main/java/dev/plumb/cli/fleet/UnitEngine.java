@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TimeZone;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -120,7 +121,8 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
         false,
         given.findsLeftovers() && own.size() == all.size(),
         Optional.of(new RecordOptions.Part(attempt.order(), all.subList(0, unit.firstPlay()), own)),
-        given.settle());
+        given.settle(),
+        Set.of());
   }
 
   /** The submitter has answered all questions, and only the project's settings count. */

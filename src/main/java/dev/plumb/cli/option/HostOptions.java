@@ -14,6 +14,7 @@ import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,6 +55,10 @@ public record HostOptions(
   public static final String BECOME_PROMPT = "Sudo password: ";
 
   private static final int KEPT_RUNS = 1000;
+  private static final int KEPT_UNDOS = 10;
+
+  /** The hidden option by which plumb-playbook keeps the results of Ansible. */
+  public static final String AS_ANSIBLE = "--as-ansible";
 
   /** Declares all of them. An undo does not repeat those that are declared here. */
   public static void declare(CommandSpec spec) {
@@ -80,10 +85,13 @@ public record HostOptions(
     Flags.number(
         spec,
         "N",
-        "Number of runs that can be undone (default: 0; plumb init sets 10).",
+        "Number of runs that can be undone (default: " + KEPT_UNDOS + ").",
         "--keep-undo");
     Flags.value(
-        spec, "TIME", "How long a started service must keep running: a time, or auto.", "--settle");
+        spec,
+        "TIME",
+        "How long a started service must keep running: a time, or auto (default).",
+        "--settle");
     Flags.flag(spec, "Probe, read and change nothing before its task's turn.", "--no-lookahead");
     Flags.flag(
         spec, "Let a check run all commands that have changed_when: false.", "--run-queries");
@@ -188,7 +196,7 @@ public record HostOptions(
                 Flags.has(given, "--run-queries"),
                 Flags.all(given, "--read-only-task"),
                 ProbeOptions.Goal.RUN,
-                Flags.has(given, "--validate") && !Flags.has(given, "--no-validate")),
+                isOn(given, "validate")),
             records(given, mode, environment));
     return new HostOptions(
         inventory(given),
@@ -288,29 +296,37 @@ public record HostOptions(
 
   private static RecordOptions records(
       ParseResult given, Mode mode, ProcessEnvironment environment) {
-    int keep = given.matchedOptionValue("--keep-undo", 0);
+    int keep = given.matchedOptionValue("--keep-undo", KEPT_UNDOS);
     if (keep < 0) {
       throw Flags.invalid("--keep-undo", "must not be negative, but is " + keep);
     }
-    boolean safe =
-        mode == Mode.APPLY && Flags.has(given, "--safe") && !Flags.has(given, "--no-safe");
+    boolean safe = mode == Mode.APPLY && isOn(given, "safe");
     boolean undoes = Flags.has(given, "--undo-on-failure");
     // Tasks that are left out may also set the variables of the others.
     boolean hasAllTasks =
         given.commandSpec().findOption("--tags") != null
             && Stream.of("--tags", "--skip-tags", "--start-at-task", "--step")
                 .noneMatch(option -> Flags.has(given, option));
-    // Scripts, and runs that act on an outage, wait the whole time unless they ask for less.
-    boolean isAttended =
-        environment.terminals().out()
-            && !safe
-            && !undoes
-            && !Set.of("watch", "test").contains(given.commandSpec().name());
-    Settle settle =
-        Flags.text(given, "--settle")
-            .map(HostOptions::settle)
-            .orElse(isAttended ? Settle.AUTO : Settle.FIXED);
-    return new RecordOptions(keep, undoes, safe, hasAllTasks, Optional.empty(), settle);
+    Settle settle = Flags.text(given, "--settle").map(HostOptions::settle).orElse(Settle.AUTO);
+    Set<RecordOptions.Safeguard> safeguards = EnumSet.noneOf(RecordOptions.Safeguard.class);
+    if (safe && ProjectSettings.asksSites(environment)) {
+      safeguards.add(RecordOptions.Safeguard.SITES);
+    }
+    if (safe && !Flags.has(given, "--allow-older")) {
+      safeguards.add(RecordOptions.Safeguard.NEWER_WORK);
+    }
+    if (!Flags.has(given, AS_ANSIBLE)) {
+      safeguards.add(RecordOptions.Safeguard.OTHER_FACTS);
+      safeguards.add(RecordOptions.Safeguard.ACCESS);
+    }
+    return new RecordOptions(
+        keep, undoes, safe, hasAllTasks, Optional.empty(), settle, Set.copyOf(safeguards));
+  }
+
+  /** A command that has the option for a protection has that protection by default. */
+  private static boolean isOn(ParseResult given, String name) {
+    return given.commandSpec().findOption("--no-" + name) != null
+        && !Flags.has(given, "--no-" + name);
   }
 
   private static Settle settle(String text) {

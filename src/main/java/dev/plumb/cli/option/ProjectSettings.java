@@ -6,7 +6,6 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.ansible.AnsibleConfig;
@@ -25,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
-/** Default options from {@code plumb.yml} in the working directory. Each setting is one option. */
+/** Default options from {@code plumb.yml}. Each setting is one option. */
 public final class ProjectSettings {
 
   static final String FILE = "plumb.yml";
@@ -71,6 +70,20 @@ public final class ProjectSettings {
   private static final Set<String> PROGRAMS =
       Set.of("inventory", "vault_password_file", MODULES, HEALTH);
 
+  /** The settings whose values are relative to their file. */
+  private static final Set<String> PATHS =
+      Set.of(
+          "inventory",
+          "private_key",
+          "vault_password_file",
+          "roles_path",
+          "ansible",
+          MODULES,
+          HEALTH);
+
+  /** The options that are on unless another one switches them off. */
+  private static final Set<String> DEFAULTS = Set.of("--safe", "--validate");
+
   /** In Ansible, these options add to their settings instead of replacing them. */
   private static final Set<String> ADDED_TO_SETTINGS =
       Set.of("--tags", "--skip-tags", "--vault-id", "--vault-password-file");
@@ -93,9 +106,7 @@ public final class ProjectSettings {
   public static ModuleLocations moduleLocations(ProcessEnvironment environment) {
     ModuleLocations found = new ModuleLocations(new ArrayList<>(), new ArrayList<>());
     Value given =
-        read(environment, new ArrayList<>())
-            .flatMap(settings -> settings.get(MODULES))
-            .orElse(Value.list(List.of()));
+        read(environment).flatMap(settings -> settings.get(MODULES)).orElse(Value.list(List.of()));
     Diagnostics problems = new Diagnostics();
     for (Value name : texts(given)) {
       Path path = environment.workingDirectory().resolve(name.toString());
@@ -129,6 +140,34 @@ public final class ProjectSettings {
     return Optional.empty();
   }
 
+  /**
+   * Returns the environment with the settings above a playbook, if the working directory has none.
+   *
+   * @throws BadInputException if they name an inventory, and the working directory has its own
+   */
+  public static ProcessEnvironment around(ParseResult given, ProcessEnvironment environment) {
+    Path here = environment.workingDirectory();
+    Optional<ProcessEnvironment> found =
+        Flags.positionals(given).stream()
+            .filter(name -> name.matches("[^\\x00]*\\.ya?ml") && !exist(environment))
+            .map(name -> here.resolve(name).toAbsolutePath().normalize())
+            .filter(Files::isRegularFile)
+            .findFirst()
+            .flatMap(playbook -> directoryAround(playbook.resolveSibling("")))
+            .map(environment::withSettingsOf);
+    if (found.isPresent()
+        && given.commandSpec().findOption("--inventory") != null
+        && !Flags.has(given, "--inventory")
+        && Files.exists(here.resolve("inventory/hosts.yml"))
+        && !inventory(false, found.get()).isEmpty()) {
+      throw new BadInputException(
+          "Two inventories",
+          "%s names an inventory, and the working directory has inventory/hosts.yml. Choose one:\n    -i FILE"
+              .formatted(found.get().settingsDirectory().resolve(FILE)));
+    }
+    return found.orElse(environment);
+  }
+
   /** Returns the name of the project that contains a directory, wherever plumb is started. */
   public static Optional<String> projectName(Path directory, ProcessEnvironment environment) {
     Optional<Value> name =
@@ -147,17 +186,28 @@ public final class ProjectSettings {
     return name.map(Value::toString);
   }
 
-  /** Returns the health playbook. A missing file is a warning: it must not stop a repair. */
+  /** Returns whether a safe apply asks the sites of its hosts. */
+  static boolean asksSites(ProcessEnvironment environment) {
+    return !(read(environment).flatMap(all -> all.get(HEALTH)).orElse(null)
+            instanceof Value.Bool(boolean truth, _))
+        || truth;
+  }
+
+  /**
+   * Returns the health playbook.
+   *
+   * @throws BadInputException if its file is missing
+   */
   public static Optional<Path> health(ProcessEnvironment environment) {
-    Optional<Value> given = read(environment, new ArrayList<>()).flatMap(all -> all.get(HEALTH));
-    if (given.isEmpty() || given.get() instanceof Value.Null) {
+    Optional<Value> given = read(environment).flatMap(all -> all.get(HEALTH));
+    if (given.isEmpty() || given.get() instanceof Value.Null || given.get() instanceof Value.Bool) {
       return Optional.empty();
     }
     if (!(given.get() instanceof Value.Text name) || name.text().isBlank()) {
       throw new BadInputException(
           "Invalid setting",
           given.get().place(),
-          "\"health\" must name one playbook, such as health.yml.");
+          "\"health\" must name one playbook, such as health.yml, or be false.");
     }
     Path file = environment.workingDirectory().resolve(name.text());
     if (Files.isRegularFile(file)) {
@@ -167,26 +217,22 @@ public final class ProjectSettings {
               ? Path.of(name.text())
               : file);
     }
-    environment.printProblems(
-        List.of(
-            Diagnostic.warning(
-                "Health not checked",
-                name.place(),
-                "The file %s does not exist. Write it, or remove the setting."
-                    .formatted(name.text()))));
-    return Optional.empty();
+    throw new BadInputException(
+        "Health playbook not found",
+        name.place(),
+        "The file %s does not exist. Write it, or remove the setting.".formatted(name.text()));
   }
 
   /** Returns whether a setting is true. */
   public static boolean isOn(String setting, ProcessEnvironment environment) {
-    return read(environment, new ArrayList<>()).flatMap(all -> all.get(setting)).orElse(null)
+    return read(environment).flatMap(all -> all.get(setting)).orElse(null)
             instanceof Value.Bool bool
         && bool.truth();
   }
 
   /** Returns the values of a setting that takes a list. */
   public static List<String> words(String setting, ProcessEnvironment environment) {
-    return read(environment, new ArrayList<>()).flatMap(all -> all.get(setting)).stream()
+    return read(environment).flatMap(all -> all.get(setting)).stream()
         .flatMap(value -> texts(value).stream())
         .flatMap(value -> Stream.of(value.toString().split(",", -1)))
         .toList();
@@ -194,7 +240,7 @@ public final class ProjectSettings {
 
   /** Returns the words of the command line that each setting stands for. */
   static List<List<String>> asOptions(ProcessEnvironment environment) {
-    Value.Entries settings = read(environment, new ArrayList<>()).orElse(Value.Entries.EMPTY);
+    Value.Entries settings = read(environment).orElse(Value.Entries.EMPTY);
     List<List<String>> options = new ArrayList<>();
     OPTIONS.forEach((key, option) -> {
       for (Value value : settings.get(key).map(ProjectSettings::texts).orElse(List.of())) {
@@ -208,7 +254,7 @@ public final class ProjectSettings {
 
   /** Returns the setting that is the default of an option. */
   static Optional<Value> defaultOf(String option, ProcessEnvironment environment) {
-    Value.Entries settings = read(environment, new ArrayList<>()).orElse(Value.Entries.EMPTY);
+    Value.Entries settings = read(environment).orElse(Value.Entries.EMPTY);
     return OPTIONS.entrySet().stream()
         .filter(setting -> setting.getValue().equals(option))
         .flatMap(setting -> settings.get(setting.getKey()).stream())
@@ -229,10 +275,10 @@ public final class ProjectSettings {
     return Optional.ofNullable(OPTIONS.get(setting));
   }
 
-  /** Returns whether the working directory has a file of settings. */
+  /** Returns whether the command has a file of settings. */
   public static boolean exist(ProcessEnvironment environment) {
     return Files.exists(
-        environment.workingDirectory().resolve(fileName(environment.workingDirectory())));
+        environment.settingsDirectory().resolve(fileName(environment.settingsDirectory())));
   }
 
   private static String fileName(Path folder) {
@@ -241,57 +287,67 @@ public final class ProjectSettings {
         : FILE;
   }
 
-  /** Reads the settings, without those that other users could have written. */
-  private static Optional<Value.Entries> read(
-      ProcessEnvironment environment, List<Diagnostic> warnings) {
-    String name = fileName(environment.workingDirectory());
-    Path file = environment.workingDirectory().resolve(name);
-    if (name.equals(FILE) && Files.exists(file.resolveSibling(OTHER_FILE))) {
-      warnings.add(
-          Diagnostic.warning(
-              "Two files of settings",
-              Place.NONE,
-              "%s is ignored, because there is a %s. Merge them.".formatted(OTHER_FILE, FILE)));
-    }
-    if (!Files.exists(file) || !isSafe(file, name, Place.NONE, environment, warnings)) {
+  /**
+   * Reads the settings. Their paths become relative to the working directory.
+   *
+   * @throws BadInputException if it is in doubt which ones hold, or other users could write them
+   */
+  private static Optional<Value.Entries> read(ProcessEnvironment environment) {
+    Path folder = environment.settingsDirectory();
+    boolean isHere = folder.equals(environment.workingDirectory());
+    Path file = folder.resolve(fileName(folder));
+    String name = isHere ? fileName(folder) : file.toString();
+    if (!Files.exists(file)) {
       return Optional.empty();
     }
+    if (file.endsWith(FILE) && Files.exists(file.resolveSibling(OTHER_FILE))) {
+      throw new BadInputException(
+          "Two files of settings",
+          "%s has a %s beside it. Merge them.".formatted(name, OTHER_FILE));
+    }
+    requirePrivate(file, name, Place.NONE, environment);
     Value.Entries all = YamlMapping.read(file, name, Decryption.NONE, Language.FREEMARKER);
-    Map<String, Value> safe = new LinkedHashMap<>(all.map());
-    safe.entrySet()
-        .removeIf(setting ->
-            PROGRAMS.contains(setting.getKey())
-                && !texts(setting.getValue()).stream()
-                    .allMatch(path ->
-                        isSafe(
-                            environment.workingDirectory().resolve(path.toString()),
-                            setting.getKey(),
-                            path.place(),
-                            environment,
-                            warnings)));
-    return Optional.of(new Value.Entries(safe, all.keyPlaces(), all.open(), all.place()));
+    Map<String, Value> settings = new LinkedHashMap<>(all.map());
+    settings.replaceAll(
+        (key, value) -> isHere || !PATHS.contains(key) ? value : below(folder, value));
+    settings.forEach((key, value) ->
+        texts(value).stream()
+            .filter(_ -> PROGRAMS.contains(key))
+            .forEach(path ->
+                requirePrivate(
+                    environment.workingDirectory().resolve(path.toString()),
+                    key,
+                    path.place(),
+                    environment)));
+    return Optional.of(new Value.Entries(settings, all.keyPlaces(), all.open(), all.place()));
+  }
+
+  /** A comma makes an inventory a list of hosts. */
+  private static Value below(Path folder, Value setting) {
+    return switch (setting) {
+      case Value.Items items ->
+          Value.list(items.list().stream().map(each -> below(folder, each)).toList());
+      case Value.Text text when !text.text().matches("~.*|.*,.*") ->
+          new Value.Text(folder.resolve(text.text()).toString(), text.template(), text.place());
+      default -> setting;
+    };
   }
 
   static List<Value> texts(Value value) {
     return value instanceof Value.Items items ? items.list() : List.of(value);
   }
 
-  private static boolean isSafe(
-      Path file,
-      String setting,
-      Place place,
-      ProcessEnvironment environment,
-      List<Diagnostic> warnings) {
+  private static void requirePrivate(
+      Path file, String setting, Place place, ProcessEnvironment environment) {
     Optional<String> doubt =
         Files.exists(file) ? PrivateFiles.doubt(file, environment) : Optional.empty();
-    doubt.ifPresent(why ->
-        warnings.add(
-            Diagnostic.warning(
-                ProblemKind.UNSAFE_SETTINGS.summary(),
-                place,
-                "\"%s\" is ignored, because it could make plumb run programs of other users. %s"
-                    .formatted(setting, why))));
-    return doubt.isEmpty();
+    if (doubt.isPresent()) {
+      throw new BadInputException(
+          "Unsafe settings",
+          place,
+          "\"%s\" could make plumb run programs of other users. %s"
+              .formatted(setting, doubt.get()));
+    }
   }
 
   /**
@@ -309,24 +365,16 @@ public final class ProjectSettings {
     return asArguments(given, option -> !option.equals("--inventory"), environment);
   }
 
-  private static List<String> asArguments(
+  /** Returns the same for some options. */
+  public static List<String> asArguments(
       ParseResult given, Predicate<String> hasDefault, ProcessEnvironment environment) {
     Predicate<String> isMissing =
         hasDefault.and(option ->
-            given.commandSpec().findOption(option) != null && !given.hasMatchedOption(option));
-    List<Diagnostic> warnings = new ArrayList<>();
-    Value.Entries settings = read(environment, warnings).orElse(Value.map(Map.of()));
-    environment.printProblems(warnings);
+            given.commandSpec().findOption(option) != null
+                && !given.hasMatchedOption(option)
+                && !Flags.has(given, option.replace("--", "--no-")));
+    Value.Entries settings = read(environment).orElse(Value.map(Map.of()));
     Diagnostics problems = new Diagnostics();
-    if (warnings.stream().anyMatch(ProblemKind.UNSAFE_SETTINGS::matches)
-        && settings.get("inventory").isEmpty()
-        && isMissing.test("--inventory")) {
-      problems.add(
-          Diagnostic.error(
-              "No inventory",
-              "The ignored settings may name another inventory than the default one, so plumb"
-                  + " does not use the default. Name the inventory:\n    -i FILE"));
-    }
     List<String> words = new ArrayList<>();
     List<String> names = names();
     settings
@@ -398,6 +446,8 @@ public final class ProjectSettings {
       case Value.Bool bool -> {
         if (bool.truth()) {
           words.add(option);
+        } else if (DEFAULTS.contains(option)) {
+          words.add(option.replace("--", "--no-"));
         }
       }
       case Value.Text _, Value.Num _ -> words.addAll(List.of(option, value.toString()));
@@ -415,7 +465,7 @@ public final class ProjectSettings {
 
   /** Returns the inventories that the settings name. */
   public static List<String> inventory(boolean isAnsible, ProcessEnvironment environment) {
-    return read(environment, new ArrayList<>())
+    return read(environment)
         .flatMap(settings -> settings.get("inventory"))
         .map(value -> texts(value).stream().map(Value::toString).toList())
         .orElseGet(() ->

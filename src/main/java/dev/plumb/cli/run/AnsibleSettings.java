@@ -32,7 +32,7 @@ final class AnsibleSettings {
    */
   static void refuseJumpHosts(ProjectOptions project, ProcessEnvironment environment) {
     Path folder = environment.workingDirectory();
-    if (project.isAnsible() || ProjectSettings.exist(environment)) {
+    if (project.isAnsible() || ProjectSettings.exist(environment.withSettingsOf(folder))) {
       return;
     }
     for (String name :

@@ -1,9 +1,11 @@
 package dev.plumb.cli.run;
 
 import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.protect.Judge;
+import dev.plumb.protect.OtherFacts;
 import dev.plumb.protect.Preflight;
 import dev.plumb.protect.limit.Journal;
 import dev.plumb.protect.limit.Repair;
@@ -36,6 +38,12 @@ public final class Features {
     run.attach(new Preflight(run));
     run.attach(new Judge(run));
     hooks.confinement().map(TwinsOnly::new).ifPresent(run::attach);
+    // A test must reach no real host.
+    if (run.options().limit().isPresent()
+        && run.options().records().has(RecordOptions.Safeguard.OTHER_FACTS)
+        && hooks.confinement().isEmpty()) {
+      run.attach(new OtherFacts(run));
+    }
     run.attach(new RepeatedHandlers());
     run.attach(new DueTasks(run));
     if (run.options().records().safe() || run.makesPlan()) {

@@ -138,7 +138,7 @@ record FleetSubmitter(
     }
     // The words of a run lack the options of its output.
     Stream.concat(hosts.words().stream(), isLive ? Stream.of("--live") : Stream.empty())
-        .filter(word -> !word.equals("--safe") || hosts.run().records().safe())
+        .filter(word -> !word.equals("--safe"))
         .filter(word ->
             FleetUse.isOption(word)
                 && FleetUse.of(word).orElse(FleetUse.RELAYED) == FleetUse.RELAYED)
@@ -146,6 +146,10 @@ record FleetSubmitter(
         .ifPresent(option -> {
           throw unsupported("The run needs the control machine for " + option + ".");
         });
+    if (hosts.run().records().safe()) {
+      throw unsupported(
+          "A safe apply needs the control machine; --no-safe lets the workers run it.");
+    }
   }
 
   private void requireOnlyProject(

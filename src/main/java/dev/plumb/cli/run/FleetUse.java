@@ -36,7 +36,7 @@ enum FleetUse {
   /** It makes the run a relayed one. */
   RELAYED(
       """
-      --allow-unknown --ansible-plugins --approve --lab --lab-name --live --module-path --output
+      --allow-older --as-ansible --allow-unknown --ansible-plugins --approve --lab --lab-name --live --module-path --output
       --plan --relay --safe --start-at-task --step --undo-on-failure --allow-declared
       --prune --also --forget --reviewed --undeclared
       """);

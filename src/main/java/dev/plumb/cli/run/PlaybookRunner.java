@@ -278,7 +278,7 @@ public record PlaybookRunner(
   /** Returns the health playbook, for a command that changes hosts by other playbooks. */
   private List<Playbook> health(List<Playbook> playbooks) {
     if (hosts.run().mode() == RunOptions.Mode.CHECK
-        || hosts.words().contains("--no-safe")
+        || !hosts.run().records().isGuarded()
         || playbooks.stream().allMatch(each -> each.file().equals(SingleTask.FILE))) {
       return List.of();
     }

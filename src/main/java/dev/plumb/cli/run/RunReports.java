@@ -51,7 +51,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -70,11 +69,7 @@ final class RunReports implements EventSink, AutoCloseable {
   private final List<RunTrace> traces = new ArrayList<>();
 
   private RunReports(
-      Screen screen,
-      TextStyle style,
-      ReportOptions options,
-      Optional<ChangeDetail> forPerson,
-      PrintStream err) {
+      Screen screen, TextStyle style, ReportOptions options, ChangeDetail detail, PrintStream err) {
     this.screen = screen;
     this.err = err;
     if (options.adHoc().isPresent()) {
@@ -82,11 +77,11 @@ final class RunReports implements EventSink, AutoCloseable {
       this.flushWarnings = () -> {};
       this.sinks.add(new AdHocReport(screen, style, options.adHoc().get()));
     } else {
-      TerminalReport terminal = new TerminalReport(screen, style, options.verbosity() > 0);
+      TerminalReport terminal = new TerminalReport(screen, style, options.verbosity() > 0, detail);
       if (options.isForReview()) {
         terminal.forReview();
       }
-      forPerson.ifPresent(terminal::forPerson);
+
       this.flush = terminal::flush;
       this.flushWarnings = terminal::flushWarnings;
       this.sinks.add(options.isBringUp() ? terminal.withoutNewProperties() : terminal);
@@ -142,13 +137,7 @@ final class RunReports implements EventSink, AutoCloseable {
                     : style.colors() ? environment.screen() : environment.out());
     ChangeDetail detail =
         mode == Mode.CHECK || options.asksForDiffs() ? ChangeDetail.DIFFS : ChangeDetail.EDITS;
-    RunReports reports =
-        new RunReports(
-            screen,
-            style,
-            options,
-            Optional.of(detail).filter(_ -> !printed && environment.terminals().out()),
-            environment.err());
+    RunReports reports = new RunReports(screen, style, options, detail, environment.err());
     for (ReportFile file : options.files()) {
       EventSink report =
           report(file, ended -> ExitStatus.of(ended, mode).number(), clock, author, environment);

@@ -11,6 +11,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.Creation;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Canonical;
+import dev.plumb.value.FileSource;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives declarations from what modules state about their calls. Thread-safe. */
@@ -28,6 +31,12 @@ final class Declarations {
   /** Footprints have all settings of these kinds, so that different tasks can agree on them. */
   private static final Set<String> COMPARABLE =
       Set.of(Resource.PACKAGE, Resource.RUNNING_SERVICE, Resource.ENABLED_SERVICE);
+
+  private static final int USUAL_UMASK = 0022;
+
+  /** The mode of a file of the project, which follows the digest of its content. */
+  private static final Pattern SOURCE_MODE =
+      Pattern.compile(",(?<=[0-9a-f]{64},)FileMode\\(\\d:(\\d{1,4})\\)\\)");
 
   private final Redaction redaction;
   private final Digests digests = new Digests();
@@ -66,7 +75,7 @@ final class Declarations {
   }
 
   Declaration of(Subject call) {
-    return of(call, hasSecret(call));
+    return of(call, hasSecret(call), USUAL_UMASK);
   }
 
   boolean hasSecret(Subject call) {
@@ -75,20 +84,53 @@ final class Declarations {
 
   /** Returns the declaration as a record has it: another run may have known other secrets. */
   Declaration asIn(ApplyHistory record, Subject call) {
-    Declaration plain = of(call, false);
+    Declaration now = asIn(record, call, USUAL_UMASK);
+    if (record.contains(now) || !record.hasOtherOfThing(now) || !hasUnusedModes(call)) {
+      return now;
+    }
+    // A record of 0.7.0 has the modes of the clone that was applied.
+    return IntStream.of(0002, 0007, 0027, 0077)
+        .mapToObj(umask -> asIn(record, call, umask))
+        .filter(record::contains)
+        .findFirst()
+        .orElse(now);
+  }
+
+  private Declaration asIn(ApplyHistory record, Subject call, int umask) {
+    Declaration plain = of(call, false, umask);
     if (record.contains(plain) || !(record.hasSlowDigestNear(plain) || hasSecret(call))) {
       return plain;
     }
-    return of(call, true);
+    return of(call, true, umask);
   }
 
-  private Declaration of(Subject call, boolean secret) {
+  private static boolean usesModes(Subject call) {
+    return call.spec() instanceof FileSource.ModeUser own && own.usesSourceModes();
+  }
+
+  private static boolean hasUnusedModes(Subject call) {
+    return !usesModes(call) && SOURCE_MODE.matcher(Canonical.text(call.spec())).find();
+  }
+
+  /** Returns a canonical text as it would be for a clone with that umask. */
+  private static String withUmask(String text, int umask) {
+    return SOURCE_MODE
+        .matcher(text)
+        .replaceAll(found -> {
+          String bits =
+              "" + (((Integer.parseInt(found.group(1)) & 0100) == 0 ? 0666 : 0777) & ~umask);
+          return ",FileMode(" + bits.length() + ":" + bits + "))";
+        });
+  }
+
+  private Declaration of(Subject call, boolean secret, int umask) {
     String module = call.module().name();
     String salt = module + call.footprint().paths().stream().map(PathUse::path).toList();
     UnaryOperator<String> hash = secret ? text -> digests.slow(text, salt) : Digests::fast;
     Object definition = call.module() instanceof ManagedPart.Definition own ? own.definition() : "";
+    String text = Canonical.text(List.of(module, definition, call.spec(), call.context()));
     String digest =
-        hash.apply(Canonical.text(List.of(module, definition, call.spec(), call.context())));
+        hash.apply(usesModes(call) || !text.contains(",FileMode(") ? text : withUmask(text, umask));
     List<ManagedPart> parts =
         call.spec() instanceof ManagedPart.Source own ? own.managed() : List.of();
     List<Claim> claims = new ArrayList<>();

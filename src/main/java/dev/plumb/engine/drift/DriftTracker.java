@@ -369,7 +369,7 @@ public final class DriftTracker {
   private static Diagnostic behind(LastApplied by) {
     return Diagnostic.error(
         ProblemKind.CHECKOUT_BEHIND.summary(),
-        "This apply would revert what was %s, which is newer than this checkout. Pull or merge that commit first. To go back on purpose, apply a commit of \"git revert\", or add:\n    --no-safe"
+        "This apply would revert what was %s, which is newer than this checkout. Pull or merge that commit first. To go back on purpose, apply a commit of \"git revert\", or add:\n    --allow-older"
             .formatted(by.map(Redaction::withoutControls).describe()));
   }
 

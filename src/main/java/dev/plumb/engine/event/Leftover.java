@@ -34,6 +34,9 @@ public record Leftover(
   /** The task of the rest. */
   public static final String KEPT_TASK = "undeclared, stays";
 
+  /** The task under which a check reports that leftovers grant access. */
+  public static final String ACCESS_TASK = "leftovers that grant access";
+
   public Leftover map(UnaryOperator<String> text) {
     return new Leftover(
         host,

@@ -27,6 +27,9 @@ public record Outage(
 
   public static final String FIREWALL = "the firewall";
 
+  /** The summary of the problem of a service that still runs. */
+  public static final String REJECTION = "Reload rejected";
+
   public Outage(HostName host, String service, State state, Diagnostic problem, String command) {
     this(host, service, state, problem, command, state == State.ALREADY_DOWN);
   }
@@ -61,6 +64,16 @@ public record Outage(
     return PrintedCommands.ifExact(command, UnaryOperator.identity());
   }
 
+  /** Returns whether it runs with its former settings, and would fail at its next start. */
+  public boolean isRejection() {
+    return problem.summary().equals(REJECTION);
+  }
+
+  /** Returns what is wrong with it, as a predicate. */
+  public String trouble() {
+    return command.isEmpty() ? "fails" : isRejection() ? "has rejected its reload" : "is down";
+  }
+
   public boolean isDown() {
     return state == State.DOWN || state == State.ALREADY_DOWN;
   }
@@ -80,11 +93,16 @@ public record Outage(
               case DOWN ->
                   command.isEmpty()
                       ? "fails."
-                      : "is down. Remove the cause, then "
+                      : trouble()
+                          + ". Remove the cause, then "
                           + exactCommand().map("run there: "::concat).orElse("start it there.");
               case ALREADY_DOWN -> "is down, as before the run.";
               case BACK ->
-                  command.isEmpty() ? "failed, and works again." : "went down, and runs again.";
+                  command.isEmpty()
+                      ? "failed, and works again."
+                      : isRejection()
+                          ? "rejected its reload, and has its former settings."
+                          : "went down, and runs again.";
               case WITHDRAWN -> "did not keep running, and is stopped as before the run.";
             });
   }

@@ -10,7 +10,9 @@ import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Rounds;
 import dev.plumb.remote.RunAs;
+import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +39,15 @@ public record Lookahead(
 
   /** Returns the state of the call, from the cache or probed together with upcoming calls. */
   public <S extends Record, T> Reading<T> probe(ModuleCall<S, T> call) {
-    return session.takeKnown(call).orElseGet(() -> session.probe(call, uncachedCalls(call)));
+    return completed(
+        call, session.takeKnown(call).orElseGet(() -> session.probe(call, uncachedCalls(call))));
+  }
+
+  @SuppressWarnings("unchecked") // The next round has the type of the present one.
+  private <T> Reading<T> completed(ModuleCall<?, T> call, Reading<T> reading) {
+    return reading instanceof Reading.Observed<T>(Rounds<?> rounds) && rounds.next().isPresent()
+        ? completed(call, session.probeFurther(call, (Probe<T>) rounds.next().get()))
+        : reading;
   }
 
   /** Returns the state of the call after its steps. Usually their batch has probed it. */

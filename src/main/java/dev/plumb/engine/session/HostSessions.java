@@ -121,16 +121,18 @@ public final class HostSessions {
 
   /** Logs in beside the open sessions, and returns the summary of the error if that fails. */
   public Optional<String> tryLogin(Target target, RunAs as, TransportObserver observer) {
+    return switch (runBeside(target, as, Step.run("true"), observer)) {
+      case Exec.Exited _ -> Optional.empty();
+      case Exec.Lost(String why) -> Optional.of(why);
+      case Exec.Killed _, Exec.TimedOut _, Exec.Unread _ -> Optional.of("No answer");
+    };
+  }
+
+  /** Runs a step over a login of its own. It is lost if there is none. */
+  public Exec runBeside(Target target, RunAs as, Step step, TransportObserver observer) {
     try (RemoteHost remote = connector.to(target)) {
       remote.observe(observer);
-      return switch (runner
-          .reconnect(remote, new Request(as, List.of(Step.run("true")), List.of()))
-          .steps()
-          .getFirst()) {
-        case Exec.Exited _ -> Optional.empty();
-        case Exec.Lost(String why) -> Optional.of(why);
-        case Exec.Killed _, Exec.TimedOut _, Exec.Unread _ -> Optional.of("No answer");
-      };
+      return runner.reconnect(remote, new Request(as, List.of(step), List.of())).steps().getFirst();
     }
   }
 

@@ -1,11 +1,10 @@
 package dev.plumb.module.internal;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -46,11 +45,37 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
    * A port, or one virtual host on it.
    *
    * @param name empty for the port itself
+   * @param page the path that has answered, after the redirects
    * @param answer a status of HTTP, or a word for the lack of one
    */
-  public record Site(int port, String name, String program, String answer, Cause cause) {
+  public record Site(
+      int port, String name, String path, String program, String page, String answer, Cause cause) {
+
+    /**
+     * @param reply an answer, and perhaps a colon and its cause
+     */
+    public static Site of(
+        int port, String name, String path, String program, String page, String reply) {
+      String[] words = reply.split(":", 2);
+      Cause cause =
+          Stream.of(Cause.values())
+              .filter(each -> each.name().equalsIgnoreCase(words[words.length - 1]))
+              .findFirst()
+              .orElse(Cause.UNKNOWN);
+      return new Site(port, name, path, program, page, words[0], cause);
+    }
+
+    /** Returns it without the secrets that its names may have. */
+    public Site masked(UnaryOperator<String> mask) {
+      return new Site(
+          port, mask.apply(name), mask.apply(path), program, mask.apply(page), answer, cause);
+    }
+
     public String title() {
-      return (name.isEmpty() ? "" : name + ", ") + "port " + port;
+      return (name.isEmpty() ? "" : name + ", ")
+          + "port "
+          + port
+          + (path.equals("/") ? "" : ", " + path);
     }
 
     public boolean works() {
@@ -76,53 +101,19 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
             case UNASKED -> " was not asked, because the host has no curl";
             case GONE -> " no longer serves it";
             case DEAF -> " runs, but does not listen";
-            default -> " answers GET / with " + answer + cause.words;
+            default -> " answers GET " + page + " with " + answer + cause.words;
           };
     }
-  }
-
-  /** Reads the output of {@code web-health.sh}. */
-  public static WebAnswers parse(String output) {
-    List<Site> sites = new ArrayList<>();
-    Set<String> deaf = new HashSet<>();
-    Set<String> listening = new HashSet<>(FRONT_ENDS);
-    Set<String> open = new HashSet<>();
-    Set<String> published = new HashSet<>();
-    Set<String> setups = new HashSet<>();
-    for (String line : output.lines().filter(each -> each.matches("\\d{1,5}( \\S+){3}")).toList()) {
-      String[] words = line.split(" ", 4);
-      if (words[0].equals("0")) {
-        switch (words[2]) {
-          case "open" -> open.add(words[3]);
-          case "published" -> published.add(words[3]);
-          case "setup" -> setups.add(words[3]);
-          default -> (words[3].equals(DEAF) ? deaf : listening).add(words[2]);
-        }
-      } else {
-        String name = words[1].equals("-") ? "" : words[1];
-        String[] answer = words[3].split(":", 2);
-        Cause cause =
-            Stream.of(Cause.values())
-                .filter(each -> each.name().equalsIgnoreCase(answer[answer.length - 1]))
-                .findFirst()
-                .orElse(Cause.UNKNOWN);
-        sites.add(new Site(Integer.parseInt(words[0]), name, words[2], answer[0], cause));
-      }
-    }
-    deaf.removeAll(listening);
-    open.removeAll(published);
-    sites.sort(Comparator.comparingInt(Site::port).thenComparing(Site::name));
-    return new WebAnswers(
-        List.copyOf(sites), Set.copyOf(deaf), Set.copyOf(open), Set.copyOf(setups));
   }
 
   /** Returns its sites, and those that only an earlier look has found. */
   public List<Site> since(WebAnswers before) {
     List<Site> all = new ArrayList<>(sites);
     for (Site former : before.sites) {
-      if (find(former).isEmpty() && !isTakenOver(former)) {
-        String answer = deaf.contains(former.program) ? DEAF : GONE;
-        all.add(new Site(former.port, former.name, former.program, answer, Cause.UNKNOWN));
+      if (former.path.equals("/") && find(former).isEmpty() && !isTakenOver(former)) {
+        String answer =
+            deaf.contains(former.program) && !FRONT_ENDS.contains(former.program) ? DEAF : GONE;
+        all.add(Site.of(former.port, former.name, "/", former.program, "/", answer));
       }
     }
     return all;
@@ -130,7 +121,8 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
 
   /** Another program knows the port's sites by other names, or gets no request. */
   private boolean isTakenOver(Site former) {
-    List<Site> now = sites.stream().filter(each -> each.port == former.port).toList();
+    List<Site> now =
+        sites.stream().filter(each -> each.port == former.port && each.path.equals("/")).toList();
     return now.isEmpty()
         ? open.contains(Integer.toString(former.port)) && !deaf.contains(former.program)
         : now.stream()
@@ -163,7 +155,7 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
   /** Returns whether a site has left its port for a new one. */
   public boolean hasMovedSince(WebAnswers before) {
     return before.sites.stream()
-        .filter(former -> find(former).isEmpty())
+        .filter(former -> former.path.equals("/") && find(former).isEmpty())
         .anyMatch(former ->
             sites.stream()
                 .anyMatch(each -> each.name.equals(former.name) && before.find(each).isEmpty()));
@@ -181,7 +173,10 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
     Optional<Site> former = find(now).filter(Site::works);
     if (former.isEmpty()) {
       return Optional.of(now.describe() + ".")
-          .filter(_ -> now.isBroken() || now.answer.equals(UNASKED));
+          .filter(_ ->
+              now.path.equals("/")
+                  ? now.isBroken() || now.answer.equals(UNASKED)
+                  : now.isBroken() && find(now).isEmpty());
     }
     String then = former.get().answer;
     boolean isDoubtful =

@@ -12,8 +12,12 @@ public record Settle(Duration time, boolean endsWithEvidence) {
   public static final Settle AUTO = new Settle(FIXED.time, true);
   public static final Settle NONE = new Settle(Duration.ZERO, false);
 
-  /** Replaces {@link #AUTO} for the first batch of a safe apply, if another one follows. */
-  public static final Settle CANARY = new Settle(Duration.ofSeconds(10), false);
+  private static final Duration CANARY = Duration.ofSeconds(10);
+
+  /** Returns the wait of the first batch of a safe apply, if another one follows. */
+  public Settle ofCanary() {
+    return new Settle(time.compareTo(CANARY) > 0 ? time : CANARY, false);
+  }
 
   /** Returns the same time, whatever a service shows. */
   public Settle whole() {

@@ -99,6 +99,26 @@ public record Inherited(
         bindings);
   }
 
+  /** Returns the same keywords with another way to the host. */
+  public Inherited reaching(Value.Entries otherConnection, Become otherBecome) {
+    return new Inherited(
+        vars,
+        params,
+        otherConnection,
+        when,
+        otherBecome,
+        environment,
+        tags,
+        ignoreErrors,
+        noLog,
+        options,
+        moduleDefaults,
+        notifies,
+        includeTags,
+        defects,
+        bindings);
+  }
+
   Inherited withTags(Set<String> others) {
     return with(others, includeTags, defects, bindings);
   }

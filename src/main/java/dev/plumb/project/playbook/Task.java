@@ -132,6 +132,27 @@ public record Task(
     return location.place().language();
   }
 
+  /** Returns the same task with another name and other keywords. */
+  public Task named(String otherName, Inherited keywords) {
+    return new Task(
+        Value.text(otherName),
+        module,
+        args,
+        traits,
+        flags,
+        location,
+        keywords,
+        loop,
+        register,
+        projections,
+        changedWhen,
+        failedWhen,
+        retry,
+        listen,
+        declaredReadOnly,
+        include);
+  }
+
   /** Returns the same task with the tag {@code always}. */
   public Task selectedAlways() {
     return with(location, flags, inherited.withTags(Set.of("always")), include, listen);

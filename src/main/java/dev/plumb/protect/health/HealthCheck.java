@@ -18,6 +18,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.Rounds;
 import dev.plumb.module.internal.WebAnswers;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
@@ -28,6 +29,7 @@ import dev.plumb.protect.outage.OutageCheck;
 import dev.plumb.remote.Target;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,6 +104,7 @@ public final class HealthCheck implements HostCheck {
   private final Map<String, Answer> neverPassed = new LinkedHashMap<>();
 
   private final SiteChanges sites;
+  private final SitePlays sitePlays;
 
   /** The keys in {@link #sinceUndo} that are those of sites. */
   private final Set<String> sitesSinceUndo = new HashSet<>();
@@ -119,14 +122,13 @@ public final class HealthCheck implements HostCheck {
     this.run = run;
     this.context = run.shared().tasks();
     this.sites = new SiteChanges(run);
+    this.sitePlays = new SitePlays(run);
   }
 
   /** Finds out what passes before the first change. */
   @Override
   public void begin() {
-    if (playbooks.isEmpty()) {
-      return;
-    }
+    sitePlays.begin();
     for (Answer answer : ask(Optional.empty())) {
       if (answer.hasFailed()) {
         neverPassed.put(answer.key(), answer);
@@ -210,7 +212,7 @@ public final class HealthCheck implements HostCheck {
    */
   private void compare(
       Optional<List<HostName>> only, List<HostRun> suspects, Play play, Predicate<Answer> counts) {
-    if (playbooks.isEmpty() || suspects.isEmpty() || context.interruption().isRequested()) {
+    if (suspects.isEmpty() || context.interruption().isRequested()) {
       return;
     }
     long began = System.nanoTime();
@@ -252,8 +254,24 @@ public final class HealthCheck implements HostCheck {
             play);
 
         reported.add(host);
+      } else if (sinceUndo.containsKey(host) && answer.site().isPresent()) {
+        outages.blameAlso(
+            host,
+            answer.title(),
+            problem(answer, "Health check failed", "still fails after the undo of that host"),
+            otherCauses(answer),
+            play);
       }
     }
+  }
+
+  /** A site may need another host, but hardly one that serves the same site. */
+  private List<HostRun> otherCauses(Answer answer) {
+    return run.shared().hosts().all().stream()
+        .filter(isChanged)
+        .filter(host ->
+            !host.isUnreachable() && !sites.serves(host.name(), answer.site().orElseThrow()))
+        .toList();
   }
 
   private boolean deserveRetry(List<Answer> answers, long waitedNanos) {
@@ -347,11 +365,15 @@ public final class HealthCheck implements HostCheck {
   }
 
   private List<Answer> ask(Optional<List<HostName>> only) {
+    List<Playbook> all = Stream.concat(playbooks.stream(), sitePlays.of(only).stream()).toList();
+    if (all.isEmpty()) {
+      return List.of();
+    }
     Rules rules = new Rules();
     Stage stage =
         Stage.of(sink ->
             run.beside(
-                    playbooks,
+                    all,
                     run.options().asking(limit(only)),
                     RunHooks.NONE.withGuard(rules).confinedBy(rules),
                     sink)
@@ -374,7 +396,7 @@ public final class HealthCheck implements HostCheck {
           answers.add(new Answer(key, result, result.problem().isPresent(), Optional.empty()));
           Optional.ofNullable(rules.sites.get(Rules.identity(result)))
               .ifPresent(found -> {
-                sites.add(key, found);
+                sites.add(key, result.host(), found);
                 ofSites.add(() -> answers.addAll(ofSites(key, result, found)));
               });
         }
@@ -396,12 +418,10 @@ public final class HealthCheck implements HostCheck {
     for (WebAnswers.Site site : now.since(first)) {
       // A site's name can come from a secret.
       WebAnswers.Site shown =
-          new WebAnswers.Site(
-              site.port(),
-              context.events().masked(site.name()),
-              site.program(),
-              site.answer(),
-              site.cause());
+          site.masked(text -> Redaction.withoutControls(context.events().masked(text)));
+      context
+          .events()
+          .publishBusy(result.host(), "site " + shown.title() + ": " + shown.describe());
       Answer answer =
           new Answer(
               key(task + site.title()),
@@ -465,7 +485,7 @@ public final class HealthCheck implements HostCheck {
 
     @Override
     public void found(TaskResult result, Object state) {
-      if (state instanceof WebAnswers answers) {
+      if (state instanceof Rounds<?>(WebAnswers answers, _)) {
         sites.put(identity(result), answers);
       }
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The first and the latest answers of the web servers. A playbook can mean a new 403, 404 or 503,
@@ -25,6 +26,8 @@ final class SiteChanges {
 
   private final Map<String, WebAnswers> latest = new HashMap<>();
 
+  private final Map<HostName, WebAnswers> byHost = new HashMap<>();
+
   /** Until then, a later play may still give a balancer its servers. */
   private boolean havePlaysEnded;
 
@@ -32,7 +35,15 @@ final class SiteChanges {
     this.run = run;
   }
 
-  void add(String task, WebAnswers now) {
+  /** Returns whether a host has the same site, and that works there. */
+  boolean serves(HostName host, WebAnswers.Site site) {
+    return Stream.ofNullable(byHost.get(host))
+        .flatMap(each -> each.sites().stream())
+        .anyMatch(each -> each.title().equals(site.title()) && each.works());
+  }
+
+  void add(String task, HostName host, WebAnswers now) {
+    byHost.put(host, now);
     first.putIfAbsent(task, now);
     latest.put(task, now);
   }

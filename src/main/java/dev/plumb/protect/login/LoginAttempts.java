@@ -37,6 +37,20 @@ final class LoginAttempts {
       return with(target.login().port(), target.login().user(), as, options);
     }
 
+    /** Returns the same login at another address, where only the known host key is accepted. */
+    PossibleLogin at(String address) {
+      int port = target.login().port().orElse(22);
+      List<SshDirective> options = new ArrayList<>(target.login().options());
+      options.add(
+          SshDirective.parse(
+              "HostKeyAlias "
+                  + (port == 22 ? target.address() : "[%s]:%d".formatted(target.address(), port)),
+              Place.NONE));
+      Target known = with(target.login().port(), target.login().user(), as, options).target();
+      return new PossibleLogin(
+          new Target(known.host(), known.kind(), address, known.login(), known.become()), as);
+    }
+
     PossibleLogin onPort(Optional<Integer> port) {
       return with(port.or(target.login()::port), target.login().user(), as);
     }

@@ -10,11 +10,13 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.engine.task.TaskOutcomes;
 import dev.plumb.project.playbook.Play;
+import dev.plumb.remote.Target;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Finds out whether a run can still log in to the hosts that it has changed. */
 public final class LoginCheck {
@@ -76,9 +78,43 @@ public final class LoginCheck {
     context
         .executor()
         .runUntilBlocked(
-            hosts.stream().filter(host -> needsConfirmation(host) || isDue(host)).toList(),
-            host -> logIn(host, play).ifPresent(attempts -> lost.put(host, attempts)));
+            hosts.stream()
+                .filter(host ->
+                    needsConfirmation(host) || isDue(host) || LoginGuard.of(host).wayIn.isArmed())
+                .toList(),
+            host -> {
+              logIn(host, play).ifPresent(attempts -> lost.put(host, attempts));
+              boolean _ = endWatch(host, LoginGuard.of(host), play, !host.isUnreachable());
+            });
     return lost;
+  }
+
+  /**
+   * Disarms the timer of a machine, or waits for it. Returns whether it has restored its way in.
+   *
+   * @param isReached whether its connection and its last new login are known to work
+   */
+  boolean endWatch(HostRun host, LoginGuard login, Play play, boolean isReached) {
+    WayInWatch watch = login.wayIn;
+    Optional<Target> declared =
+        context
+            .sessions()
+            .declaredLogin(host.name(), play)
+            .filter(_ -> login.equals(LoginGuard.of(host)));
+    if (isReached) {
+      watch.confirm(context.sessions(), declared);
+    } else if (!login.newLogin().mayShutDown() && !context.interruption().isAborted()) {
+      watch.await(
+          context,
+          Stream.concat(
+                  login.newLogin().working().map(LoginAttempts.PossibleLogin::target).stream(),
+                  declared.stream())
+              .toList());
+    }
+    Optional<Diagnostic> restoration = watch.takeRestoration();
+    restoration.ifPresent(why ->
+        new OwnTask("login", play, why.place(), context).end(List.of(host), Outcome.failed(why)));
+    return restoration.isPresent();
   }
 
   /** An interruption must not close the last connection unnoticed. */
@@ -96,13 +132,17 @@ public final class LoginCheck {
       return Optional.empty();
     }
     context.events().publishBusy(host.name(), "trying a new login");
-    switch (LoginGuard.of(host).newLogin().attempt(context.sessions(), host.session(), play)) {
+    NewLogin.Result result =
+        LoginGuard.of(host).newLogin().attempt(context.sessions(), host.session(), play);
+    LoginGuard.of(host).wayIn.setLost(result instanceof NewLogin.Result.Lost);
+    switch (result) {
       case NewLogin.Result.Lost(String attempts) -> {
         // The former login files have not helped, but the undo may.
         return Optional.of(attempts);
       }
       case NewLogin.Result.Unreachable(String attempts) -> {
-        if (confirmation.status() != Status.UNREACHABLE) {
+        if (!endWatch(host, LoginGuard.of(host), play, false)
+            && confirmation.status() != Status.UNREACHABLE) {
           new OwnTask("login", play, Place.NONE, context)
               .end(
                   List.of(host),

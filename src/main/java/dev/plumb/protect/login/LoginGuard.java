@@ -75,6 +75,7 @@ public final class LoginGuard {
   private static final int MAX_OTHER_USERS = 2;
 
   private final NewLogin newLogin = new NewLogin();
+  final WayInWatch wayIn = new WayInWatch();
   private boolean isConfirmed;
   private Optional<Backup> backup = Optional.empty();
   private Optional<FirewallTrials> firewall = Optional.empty();

@@ -3,6 +3,9 @@ package dev.plumb.protect.login;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.Feature;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Machine;
@@ -10,7 +13,9 @@ import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.Proposal;
+import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.engine.task.Turn;
+import dev.plumb.module.internal.AwaitedPort;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.remote.Step;
 import java.time.Duration;
@@ -18,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Saves what the login to a machine depends on before a call changes it. */
 public final class LoginProtection implements Feature {
@@ -27,6 +33,8 @@ public final class LoginProtection implements Feature {
 
   /** Of the machines that are no host of the run. */
   private final Map<Machine, LoginGuard> others = new ConcurrentHashMap<>();
+
+  private volatile Optional<Play> lastPlay = Optional.empty();
 
   public LoginProtection(EngineRun run) {
     this.run = run;
@@ -49,8 +57,15 @@ public final class LoginProtection implements Feature {
 
   @Override
   public boolean needsConnection(HostRun host, Play play) {
-    return run.shared().tasks().mode().isSafe()
-        && LoginGuard.of(host).newLogin().isLost(sessions, host.session(), play);
+    LoginGuard login = LoginGuard.of(host);
+    boolean isLost =
+        run.shared().tasks().mode().isSafe()
+            && login.newLogin().isLost(sessions, host.session(), play);
+    if (!isLost) {
+      // The host may get no new connection for a long time.
+      login.wayIn.confirm(sessions, sessions.declaredLogin(host.name(), play));
+    }
+    return isLost;
   }
 
   @Override
@@ -58,6 +73,21 @@ public final class LoginProtection implements Feature {
     LoginCheck logins = new LoginCheck(run.shared().tasks());
     logins.confirm(run.shared().hosts().all());
     logins.confirmDelegates(run.shared().hosts().all());
+    lastPlay.ifPresent(play ->
+        run.shared()
+            .tasks()
+            .executor()
+            .runUntilBlocked(
+                run.shared().hosts().all().stream()
+                    .filter(host -> watched(host).findAny().isPresent())
+                    .toList(),
+                host -> watched(host).forEach(login -> logins.endWatch(host, login, play, false))));
+  }
+
+  private static Stream<LoginGuard> watched(HostRun host) {
+    LoginGuard own = LoginGuard.of(host);
+    return Stream.concat(Stream.of(own), own.delegates.stream())
+        .filter(each -> each.wayIn.isArmed());
   }
 
   /** Released playbooks can end the login to another machine without {@code allow_lockout}. */
@@ -96,6 +126,8 @@ public final class LoginProtection implements Feature {
 
   @Override
   public List<Step> begin(Turn turn, List<Step> steps) {
+    lastPlay = Optional.of(turn.call().instance().play());
+    login(turn).wayIn.before(turn, steps, run.playbooks()).ifPresent(turn.context().events()::warn);
     login(turn)
         .before(turn.session(), turn.call(), steps)
         .ifPresent(warning -> turn.context().events().publish(new Event.Warned(warning)));
@@ -107,7 +139,8 @@ public final class LoginProtection implements Feature {
 
   @Override
   public boolean needsOwnRequest(Turn turn, Step step) {
-    return LoginFiles.mayChange(step, turn.call().runAs(), turn.session().target());
+    return login(turn).wayIn.isDue(turn)
+        || LoginFiles.mayChange(step, turn.call().runAs(), turn.session().target());
   }
 
   @Override
@@ -132,6 +165,26 @@ public final class LoginProtection implements Feature {
       // Each rejected login counts towards a penalty of sshd.
       sessions.pause(Duration.ofSeconds(7));
     }
+    login(turn).wayIn.reconnects();
     return true;
+  }
+
+  @Override
+  public void itemEnded(
+      TaskOnHost on, PreparedTask prepared, PreparedTask.Item item, Outcome outcome) {
+    LoginGuard login = LoginGuard.of(on.host());
+    if (outcome.status() == Status.UNREACHABLE) {
+      login.wayIn.reconnects();
+    }
+    // A playbook that waits for sshd at another address means that address.
+    if (outcome.status() == Status.OK
+        && item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+        && call.delegate().isPresent()
+        && call.spec() instanceof AwaitedPort awaited) {
+      awaited
+          .addressOf(on.host().session().target().flatMap(each -> each.login().port()).orElse(22))
+          .filter(address -> login.wayIn.confirmAt(sessions, address))
+          .ifPresent(_ -> login.newLogin().settle(Optional.empty()));
+    }
   }
 }

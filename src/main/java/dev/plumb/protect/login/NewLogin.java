@@ -111,6 +111,11 @@ public final class NewLogin {
     working = login.or(() -> working);
   }
 
+  /** Returns whether a command may have ended the host on purpose. */
+  boolean mayShutDown() {
+    return mayShutDown;
+  }
+
   /** Returns the last login that has worked. */
   Optional<PossibleLogin> working() {
     return working;

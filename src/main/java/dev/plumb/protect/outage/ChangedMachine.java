@@ -613,4 +613,11 @@ public final class ChangedMachine {
   public synchronized boolean runs(DownService service) {
     return running.contains(service.title());
   }
+
+  /** Returns whether it had a unit before the run. */
+  public synchronized boolean hadUnit(String name) {
+    ServiceList first = before;
+    return first != null
+        && first.services().values().stream().anyMatch(each -> each.name().equals(name));
+  }
 }

@@ -107,7 +107,11 @@ public final class DownService {
         (causes.isEmpty() ? suspects().getLast() : causes.getFirst()).place().withoutText();
     Diagnostic problem =
         Diagnostic.error(
-                verdict.wasBroken() ? "Service was already down" : "Service went down",
+                verdict.wasBroken()
+                    ? "Service was already down"
+                    : service().isUp() && !service().rejection().isEmpty()
+                        ? Outage.REJECTION
+                        : "Service went down",
                 place,
                 mask.apply(detail))
             .withContext(mask.apply("for " + title()));

@@ -252,6 +252,17 @@ public final class OutageCheck implements Feature, HostCheck {
     }
   }
 
+  /** Puts the blame for a reported outage on further hosts. */
+  public void blameAlso(
+      HostName host, String what, Diagnostic why, List<HostRun> others, Play play) {
+    List<HostRun> failing = others.stream().filter(each -> failsHosts && !each.isFailed()).toList();
+    if (!failing.isEmpty()) {
+      new OwnTask("health", play, why.place(), context).end(failing, Outcome.failed(why));
+      blamed.addAll(failing);
+      blame(List.of(host, what), failing);
+    }
+  }
+
   /** Returns whether this run has reported a service of a machine as its own outage. */
   public boolean hasReported(HostName machine, String service) {
     return outages.values().stream()
@@ -412,7 +423,7 @@ public final class OutageCheck implements Feature, HostCheck {
     outages.forEach((key, outage) -> {
       if (outage.state() == Outage.State.DOWN
           && (key.getFirst().equals(host) || !Collections.disjoint(key, machines))) {
-        all.add(outage.service() + (outage.command().isEmpty() ? " fails" : " is down"));
+        all.add(outage.service() + " " + outage.trouble());
       }
     });
     return all;

@@ -233,4 +233,11 @@ public final class DueComparisons {
     }
     return outputs.stream().reduce(String::concat);
   }
+
+  /** Restarts dockerd if its rules have vanished. Returns whether they are back, if they had. */
+  public Optional<Boolean> restoreDockerRules(HostName host) {
+    return run(ShellScript.of(DueComparisons.class, "docker-rules.sh"), host)
+        .filter(text -> !text.isBlank())
+        .map(text -> text.contains("restarted"));
+  }
 }

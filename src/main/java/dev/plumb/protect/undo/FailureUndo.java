@@ -89,6 +89,11 @@ public final class FailureUndo {
     return of(host.name()).isJudged;
   }
 
+  /** Returns whether a host has failed since the last attempts. */
+  public boolean isUnexamined(HostRun host) {
+    return host.isFailed() && !of(host.name()).isExamined && !isJudged(host);
+  }
+
   public boolean isUndone(HostRun host) {
     return of(host.name()).lastUndone.isPresent();
   }
@@ -139,8 +144,7 @@ public final class FailureUndo {
     if (failed.isEmpty() || context.interruption().isRequested()) {
       return;
     }
-    List<HostRun> fresh =
-        failed.stream().filter(host -> !of(host.name()).isExamined && !isJudged(host)).toList();
+    List<HostRun> fresh = failed.stream().filter(this::isUnexamined).toList();
     fresh.forEach(host -> of(host.name()).isExamined = true);
     regressions.find(fresh.stream().filter(host -> undo.hasState(host.name())).toList());
     while (!context.interruption().isRequested()) {

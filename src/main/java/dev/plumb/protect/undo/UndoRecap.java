@@ -51,7 +51,7 @@ public final class UndoRecap {
 
   /** Notes the undo that may end an outage which has not failed its host. */
   public void noteOutage(HostRun host) {
-    String reason = "the run has no --safe";
+    String reason = "the run has --no-safe";
     if (options.keepUndo() > 0 && undo.hasState(host.name())) {
       keep(host, reason);
     } else {

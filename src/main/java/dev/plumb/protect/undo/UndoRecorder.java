@@ -108,9 +108,7 @@ public final class UndoRecorder implements Feature {
     this.values = new LastGoodValues(of);
     // An undo continues the log of the one that it finishes.
     this.sequence = new AtomicLong(order.orElse(of.began()).toEpochMilli() * 1000);
-    if (!context.mode().check()
-        && context.mode().repair().isEmpty()
-        && (keep > 0 || options.isGuarded())) {
+    if (!context.mode().check() && (keep > 0 || options.isGuarded())) {
       of.hooks().checkout().ifPresent(_ -> start(() -> describe(SavedRun.APPLY, "")));
     }
   }

@@ -186,9 +186,10 @@ public final class FutureHost {
         && args.get("validate").isPresent()) {
       withoutContent.add(
           ValidatorVerdict.notValidated(
-              source,
-              "validate for " + file,
-              "the file is known only in an apply, or is too large for the view"));
+                  source,
+                  "validate for " + file,
+                  "the file is known only in an apply, or is too large for the view")
+              .moot(true));
     }
   }
 

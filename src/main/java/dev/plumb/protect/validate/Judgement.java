@@ -110,11 +110,15 @@ final class Judgement {
     if (doubt.isPresent()) {
       // Of a program that is missing, the message is the reason.
       return notValidated(
-          doubt.get(), doubt.get().equals(String.join("\n", errors)) ? List.of() : errors);
+              doubt.get(), doubt.get().equals(String.join("\n", errors)) ? List.of() : errors)
+          .moot(
+              !rejects
+                  || result.status() == 127
+                  || (provider.isPresent() && otherErrors.isEmpty()));
     }
     Exec.Exited before = now.results().get(number);
     if (provider.isPresent() && before != null && covers(validator.errors(before), otherErrors)) {
-      return notValidated(provider.get().describe(), errors);
+      return notValidated(provider.get().describe(), errors).moot(true);
     }
     Optional<Exec.Exited> answer =
         Optional.of(result).filter(_ -> before != null && isCertain(result, before));

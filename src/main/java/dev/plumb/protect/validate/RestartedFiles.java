@@ -68,10 +68,11 @@ final class RestartedFiles {
           verdicts.putIfAbsent(
               file.path(),
               ValidatorVerdict.notValidated(
-                  file.source(),
-                  file.path(),
-                  "no validator reads it, and %s restarts or reloads with it. If a program can test the file, name it in the task's argument \"validate\"."
-                      .formatted(service)));
+                      file.source(),
+                      file.path(),
+                      "no validator reads it, and %s restarts or reloads with it. If a program can test the file, name it in the task's argument \"validate\"."
+                          .formatted(service))
+                  .moot(true));
         }
       });
     }

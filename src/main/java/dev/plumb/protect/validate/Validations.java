@@ -324,6 +324,8 @@ public final class Validations implements Feature {
 
   private void note(ValidatorVerdict verdict, TaskContext context) {
     report.add(verdict, context);
-    ValidationReport.warn(verdict, context);
+    if (!verdict.isMoot()) {
+      ValidationReport.warn(verdict, context);
+    }
   }
 }

@@ -88,6 +88,16 @@ public record Candidate(
         && reasons.stream().noneMatch(reason -> reason.rule().mayBeDeclared());
   }
 
+  /** Returns whether it lets somebody in, and the project is known not to want it any more. */
+  public boolean leavesAccess() {
+    return !isForeign()
+        && now.grantsAccess()
+        && !now.isAbsent()
+        && !isForgotten()
+        && reasons.stream()
+            .allMatch(each -> each.rule().needsDecision() && !each.rule().mayBeDeclared());
+  }
+
   /** Returns the doubt about an addition that nothing shows to be the project's. */
   public Optional<KeepRule.Reason> guess() {
     List<KeepRule.Reason> doubts =

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** How much of a change the text report prints. */
 public enum ChangeDetail {
-  /** Everything, in the form that scripts read from a pipe. */
+  /** Everything, for the result of a single task. */
   FULL,
   /** No digest beside a diff, and one line above each hunk. */
   DIFFS,

@@ -57,7 +57,8 @@ public final class DriftAdvice implements EventSink {
 
   @Override
   public void accept(Event event) {
-    if (!(event instanceof Event.TaskEnded(TaskResult result, boolean isItem))) {
+    if (!(event instanceof Event.TaskEnded(TaskResult result, boolean isItem))
+        || result.task().equals(Leftover.ACCESS_TASK)) {
       return;
     }
     if (hasDrift(result)) {

@@ -87,12 +87,16 @@ final class LastLines {
       return all.stream()
           .map(each ->
               hasCommand && each.state() == Outage.State.DOWN && !each.command().isEmpty()
-                  ? "%s on %s is down.".formatted(each.service(), each.host())
+                  ? "%s on %s %s.".formatted(each.service(), each.host(), each.trouble())
                   : each.describe())
           .toList();
     }
     List<String> lines = new ArrayList<>();
-    add(lines, "Down: ", all.stream().filter(Outage::isDown));
+    add(lines, "Down: ", all.stream().filter(each -> each.isDown() && !each.isRejection()));
+    add(
+        lines,
+        "Reload rejected: ",
+        all.stream().filter(each -> each.isDown() && each.isRejection()));
     add(lines, "Working again: ", all.stream().filter(each -> each.state() == Outage.State.BACK));
     add(
         lines,

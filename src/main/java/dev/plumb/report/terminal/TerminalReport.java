@@ -48,10 +48,10 @@ public final class TerminalReport implements EventSink {
   private final FoldedResults unknowns = new FoldedResults();
   private final UnmatchedPatterns patterns = new UnmatchedPatterns();
   private boolean isForReview;
-  private ChangeDetail detail = ChangeDetail.FULL;
-  private Optional<WarningKinds> kinds = Optional.empty();
+  private final ChangeDetail detail;
+  private final Optional<WarningKinds> kinds;
   private int creationCount;
-  private final Failures failures = new Failures();
+
   private final Map<Excuse, Map<HostName, Integer>> excused = new EnumMap<>(Excuse.class);
   private final Set<Diagnostic> warnings = new HashSet<>();
 
@@ -90,11 +90,13 @@ public final class TerminalReport implements EventSink {
    *
    * @param verbose whether to show tasks that are ok or skipped, and work in progress
    */
-  public TerminalReport(Screen screen, TextStyle style, boolean verbose) {
+  public TerminalReport(Screen screen, TextStyle style, boolean verbose, ChangeDetail detail) {
     this.screen = screen;
     this.style = style;
     this.verbose = verbose;
     this.printer = new DiagnosticPrinter(style);
+    this.detail = detail;
+    this.kinds = verbose ? Optional.empty() : Optional.of(new WarningKinds(printer));
   }
 
   @Override
@@ -158,16 +160,6 @@ public final class TerminalReport implements EventSink {
     }
   }
 
-  /** Leaves out what only a script needs: see {@link ChangeDetail} and {@link WarningKinds}. */
-  public void forPerson(ChangeDetail ofChanges) {
-    detail = ofChanges;
-    kinds = verbose ? Optional.empty() : Optional.of(new WarningKinds(printer));
-  }
-
-  private boolean isQuiet() {
-    return detail != ChangeDetail.FULL && !verbose;
-  }
-
   private void printWarning(Diagnostic warning) {
     if (kinds.isEmpty() || warning.isError()) {
       print(printer.lines(warning));
@@ -193,7 +185,7 @@ public final class TerminalReport implements EventSink {
     FoldedResults creations = new FoldedResults();
     boolean isShort = check && !verbose && !isForReview;
     for (EqualResults.Group group :
-        isQuiet() ? results.take(each -> ResultText.visible(each, detail)) : results.take()) {
+        !verbose ? results.take(each -> ResultText.visible(each, detail)) : results.take()) {
       TaskResult result = group.result();
       if (isShort
           && result.status() == Status.UNKNOWN
@@ -316,11 +308,10 @@ public final class TerminalReport implements EventSink {
     }
     group
         .problem()
-        .map(problem -> isQuiet() ? withoutTask(problem, result) : problem)
+        .map(problem -> !verbose ? withoutTask(problem, result) : problem)
         .map(problem -> ResultText.wrapped(problem, screen.columns(), 2))
         .ifPresent(problem -> lines.addAll(printer.lines(problem, screen.columns())));
     print(lines);
-    failures.add(group);
   }
 
   /**
@@ -368,8 +359,8 @@ public final class TerminalReport implements EventSink {
     printUnknowns();
     heading = "";
     flushWarnings();
-    List<String> lines = failures.repeated(ended.hosts(), this::headline);
-    if (lastLineHasText || !lines.isEmpty()) {
+    List<String> lines = new ArrayList<>();
+    if (lastLineHasText) {
       lines.add("");
     }
     effects.ifPresent(summary -> lines.addAll(summary.paragraph()));
@@ -383,7 +374,7 @@ public final class TerminalReport implements EventSink {
       lines.add("Tasks without details would create something new; -D shows what.");
     }
     // An apply reports each validation that fails.
-    if (!validations.isEmpty() && (check || !isQuiet())) {
+    if (!validations.isEmpty() && (check || verbose)) {
       lines.add(RunSummary.ofValidations(validations));
     }
     lines.add(style.bold(summary(ended)));
@@ -425,7 +416,7 @@ public final class TerminalReport implements EventSink {
         .ifPresent(line -> screen.print(List.of(style.warning("Warning:") + " " + line)));
     printHeading();
     lastLineHasText = !lines.isEmpty() && !lines.getLast().isEmpty();
-    failures.countLines(lines.size());
+
     screen.print(lines);
   }
 

@@ -18,6 +18,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
+import dev.plumb.protect.OtherFacts;
 import dev.plumb.prune.OtherPlaybook;
 import dev.plumb.prune.UndeclaredThings;
 import dev.plumb.remote.UnreachableException;
@@ -102,7 +103,7 @@ public final class Adoption {
         .withGuard(new Observer())
         .setUpBy(check -> {
           run = check;
-          facts = reach == CheckReach.AS_IN_APPLY ? new OtherFacts(check, request.host()) : null;
+          facts = reach == CheckReach.AS_IN_APPLY ? new OtherFacts(check) : null;
           UndeclaredThings.search(check, others, listsUsual, found -> atEnd(check, found));
         });
   }
@@ -315,7 +316,7 @@ public final class Adoption {
         check.plays().reversed().stream()
             .filter(each -> EngineRun.names(each.hosts()).contains(request.host()))
             .map(each -> each.target().play())
-            .min(Comparator.comparingInt(each -> OtherHosts.of(check, each).size()))
+            .min(Comparator.comparingInt(each -> check.hostsWithoutLimit(each).size()))
             .orElseThrow();
     Path file = freeName();
     int count;
@@ -327,7 +328,7 @@ public final class Adoption {
     if (things.tasks.isEmpty()) {
       return;
     }
-    List<HostName> hosts = OtherHosts.of(check, play);
+    List<HostName> hosts = check.hostsWithoutLimit(play);
     // The variables in a pattern may be those of its play.
     boolean isPlain = hosts.contains(request.host()) && !play.hosts().toString().contains("{");
     Value pattern = isPlain ? play.hosts() : Value.text(request.host().value());

@@ -1,6 +1,5 @@
 package dev.plumb.tool.adopt;
 
-import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -12,7 +11,6 @@ import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
-import dev.plumb.value.UnknownValueException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,15 +46,6 @@ final class OtherHosts {
     this.users = users;
   }
 
-  /** Returns all hosts of a play, whatever the limit is. */
-  static List<HostName> of(EngineRun run, Play play) {
-    try {
-      return run.inventory().current().match(run.hostPattern(play), Place.NONE, _ -> {});
-    } catch (BadInputException | UnknownValueException _) {
-      return List.of();
-    }
-  }
-
   /** Adds the hosts of the plays of a run. */
   void search(EngineRun run) {
     for (Play play : run.playbooks().stream().flatMap(each -> each.plays().stream()).toList()) {
@@ -75,7 +64,7 @@ final class OtherHosts {
               .anyMatch(user ->
                   !user.play().place().equals(play.place())
                       && play.tasks().stream().anyMatch(task -> mayInclude(task, user)));
-      for (HostName host : of(run, play)) {
+      for (HostName host : run.hostsWithoutLimit(play)) {
         for (TaskInstance task : tasks) {
           if (!host.equals(own) && !certain.contains(host)) {
             compare(run, task, host);

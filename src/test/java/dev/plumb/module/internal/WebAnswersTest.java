@@ -2,6 +2,11 @@ package dev.plumb.module.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,7 +27,7 @@ class WebAnswersTest {
           nginx 200 | 80 - nginx timeout | broken
           puma 200 | 80 - puma closed | broken
           puma 200 | 0 - puma deaf | broken
-          puma 200 | 0 - puma deaf,0 - puma listens | remark
+
           puma 200 | '' | remark
           nginx 200 | 0 - nginx deaf | remark
           nginx 200 | 80 - nginx closed | remark
@@ -37,16 +42,44 @@ class WebAnswersTest {
           nginx unasked | 80 - nginx unasked | remark
           """)
   void judgesALaterAnswer(String first, String later, String expected) {
-    WebAnswers before = WebAnswers.parse("80 - " + first);
+    WebAnswers before = parse("80 - " + first);
 
-    WebAnswers.Site site = WebAnswers.parse(later.replace(',', '\n')).since(before).getLast();
+    WebAnswers.Site site = parse(later).since(before).getLast();
 
     assertThat(site.isBroken() ? "broken" : before.remarkOn(site).isPresent() ? "remark" : "fine")
         .isEqualTo(expected);
   }
 
   private static WebAnswers parse(String lines) {
-    return WebAnswers.parse(lines.replace(',', '\n'));
+    List<String[]> all =
+        Stream.of(lines.split(","))
+            .map(line -> line.split(" "))
+            .filter(words -> words.length == 4)
+            .toList();
+    Function<String, Set<String>> values =
+        key ->
+            all.stream()
+                .filter(words -> words[2].equals(key))
+                .map(words -> words[3])
+                .collect(Collectors.toSet());
+    return new WebAnswers(
+        all.stream()
+            .filter(words -> !words[0].equals("0"))
+            .map(words ->
+                WebAnswers.Site.of(
+                    Integer.parseInt(words[0]),
+                    words[1].replace("-", ""),
+                    "/",
+                    words[2],
+                    "/",
+                    words[3]))
+            .toList(),
+        all.stream()
+            .filter(words -> words[3].equals("deaf"))
+            .map(words -> words[2])
+            .collect(Collectors.toSet()),
+        values.apply("open"),
+        values.apply("setup"));
   }
 
   @ParameterizedTest
@@ -58,7 +91,7 @@ class WebAnswersTest {
           0 - open 80 | false
           80 - caddy 404,0 - open 80 | true
           80 - nginx 200,0 - open 80 | true
-          0 - open 80,0 - published 80 | true
+
           0 - open 81 | true
           """)
   void missesNoSiteWhosePortAnotherProgramHasTakenOver(String later, boolean warns) {

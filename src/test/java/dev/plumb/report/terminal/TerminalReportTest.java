@@ -377,7 +377,8 @@ class TerminalReportTest {
   private static String text(String mode, boolean verbose, Event... events) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8);
-    TerminalReport report = new TerminalReport(new PlainScreen(out), TextStyle.PLAIN, verbose);
+    TerminalReport report =
+        new TerminalReport(new PlainScreen(out), TextStyle.PLAIN, verbose, ChangeDetail.DIFFS);
     report.accept(new Event.RunStarted("run", mode, Instant.EPOCH));
     for (Event event : events) {
       report.accept(event);

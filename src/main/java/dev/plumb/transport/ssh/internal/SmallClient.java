@@ -44,7 +44,7 @@ public final class SmallClient extends SSHClient {
   private volatile @Nullable Following following;
 
   /**
-   * @param aliveInterval after how many seconds to send another keepalive; 0 for none
+   * @param aliveInterval after how many seconds to send another keepalive
    */
   public SmallClient(Config config, int aliveInterval) {
     super(config);
@@ -54,17 +54,15 @@ public final class SmallClient extends SSHClient {
   @Override
   protected void onConnect() throws IOException {
     super.onConnect();
-    if (aliveInterval > 0) {
-      WaitingThread.start("plumb-keepalive", this::keepAlive);
-    }
+    WaitingThread.start("plumb-keepalive", this::keepAlive);
   }
 
   /** sshj's keepalive ends with its reader. */
   private void keepAlive() {
     try {
       while (isConnected()) {
-        trans.write(new SSHPacket(Message.IGNORE).putString(""));
         Thread.sleep(Duration.ofSeconds(aliveInterval));
+        trans.write(new SSHPacket(Message.IGNORE).putString(""));
       }
     } catch (IOException _) {
       // The connection is lost, which its reader reports.

@@ -1,9 +1,12 @@
-package dev.plumb.tool.adopt;
+package dev.plumb.protect;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.Feature;
+import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
+import dev.plumb.engine.task.HostRun;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.value.HostName;
@@ -15,22 +18,30 @@ import java.util.Set;
  * Gives the hosts outside the limit the facts that they would have in a run without it. A host is
  * contacted only if a task reads facts of others.
  */
-final class OtherFacts {
+public final class OtherFacts implements Feature {
 
   private final EngineRun run;
-  private final HostName own;
+
   private final List<Play> plays;
   private final Set<HostName> offered = new HashSet<>();
   private int begun;
 
-  OtherFacts(EngineRun run, HostName own) {
+  public OtherFacts(EngineRun run) {
     this.run = run;
-    this.own = own;
+
     this.plays = run.playbooks().stream().flatMap(each -> each.plays().stream()).toList();
   }
 
+  @Override
+  public void continuesWith(HostRun host, HostSession session, Play play) {
+    playStarted(play.place());
+  }
+
   /** Follows the run up to a play. The facts that a later one gathers are still undefined. */
-  void playStarted(Place place) {
+  public synchronized void playStarted(Place place) {
+    if (begun > 0 && plays.get(begun - 1).place().equals(place)) {
+      return;
+    }
     for (int i = begun; i < plays.size(); i++) {
       if (plays.get(i).place().equals(place)) {
         plays.subList(begun, i + 1).stream().filter(OtherFacts::gathers).forEach(this::offer);
@@ -47,9 +58,9 @@ final class OtherFacts {
 
   private void offer(Play play) {
     HostSessions sessions = run.shared().tasks().sessions();
-    for (HostName host : OtherHosts.of(run, play)) {
+    for (HostName host : run.hostsWithoutLimit(play)) {
       try {
-        if (!host.equals(own)) {
+        if (run.host(host).isEmpty()) {
           sessions.useForFacts(host, play, sessions.session(host, play));
           run.vars().host(host).factsDue(true);
           offered.add(host);
@@ -61,7 +72,7 @@ final class OtherFacts {
   }
 
   /** Returns whether a task has asked for some. */
-  boolean areUsed() {
+  public boolean areUsed() {
     return offered.stream().anyMatch(host -> !run.vars().host(host).awaitsFacts());
   }
 }
