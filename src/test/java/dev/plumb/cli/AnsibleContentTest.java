@@ -311,7 +311,7 @@ class AnsibleContentTest {
         "- copy: {dest: %s, content: a, mode: '0644'}\n- win_ping:\n"
             .formatted(project.path("made"));
 
-    assertThat(apply(tasks)).isNotZero();
+    assertThat(project.run("apply", tasks, "--ansible", "--no-safe")).isNotZero();
     assertThat(project.file("made")).hasContent("a");
     assertThat(project.output()).contains("There is no module \"win_ping\"", "--ansible-plugins");
     assertThat(project.plumb("lint", "--ansible", project.path("site.yml"))).isZero();

@@ -103,7 +103,7 @@ class EngineLawsTest {
   void runsAQueryOfAnsibleContentOnceInItsTurn() {
     run(
         3,
-        "apply --ansible",
+        "apply --ansible --no-safe",
         """
         tasks:
         - copy: {dest: DIR/conf, content: x}

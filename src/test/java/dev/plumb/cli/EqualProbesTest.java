@@ -96,7 +96,7 @@ class EqualProbesTest {
           "- {uri: {url: 'http://127.0.0.1:%d/'}, loop: [a, b, c]}"
               .formatted(server.getAddress().getPort());
 
-      assertThat(project.run("apply", task)).as(project::output).isEqualTo(3);
+      assertThat(project.run("apply", task, "--no-safe")).as(project::output).isEqualTo(3);
       assertThat(requests).hasValue(3);
     } finally {
       server.stop(0);

@@ -77,13 +77,13 @@ class HealthTest {
   }
 
   @Test
-  void onlyWarnsWithoutSafe() {
+  void undoesWithoutAnyOption() {
     health(ANSWERS);
 
-    assertThat(apply("bad")).as(project::output).isZero();
+    assertThat(apply("bad")).as(project::output).isEqualTo(3);
 
-    assertThat(project.output()).contains("Warning: Health check failed");
-    assertThat(project.file("settings")).hasContent("bad");
+    assertThat(project.output()).contains("Error: Health check failed");
+    assertThat(project.file("settings")).hasContent("good");
   }
 
   @Test
@@ -125,14 +125,13 @@ class HealthTest {
   }
 
   @Test
-  void warnsOfAMissingFileAndRefusesAWrongOne() {
-    assertThat(apply("better", "--safe")).as(project::output).isZero();
-    assertThat(project.output())
-        .contains("Warning: Health not checked", "health.yml does not exist");
+  void refusesAMissingFileAndAWrongOne() {
+    assertThat(apply("better", "--safe")).as(project::output).isEqualTo(5);
+    assertThat(project.output()).contains("Health playbook not found", "health.yml does not exist");
 
     health("- no_such_module: {}\n");
     assertThat(apply("best", "--safe")).as(project::output).isEqualTo(5);
-    assertThat(project.file("settings")).hasContent("better");
+    assertThat(project.file("settings")).hasContent("good");
   }
 
   @ParameterizedTest

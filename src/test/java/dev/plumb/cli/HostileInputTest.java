@@ -138,23 +138,21 @@ class HostileInputTest {
   }
 
   @Test
-  void ignoresSettingsThatOthersCanWrite() throws IOException {
+  void refusesSettingsThatOthersCanWrite() throws IOException {
     Path program = write("inv.sh", "#!/bin/sh\ntouch " + path("ran") + "\necho '{}'\n");
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     write("plumb.yml", "inventory: ./inv.sh\nvault_password_file: ./inv.sh\n");
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     assertThat(plumb("check", path("site.yml"))).isEqualTo(5);
     assertThat(folder.resolve("ran")).doesNotExist();
-    assertThat(said())
-        .startsWith("Warning: Unsafe settings ignored")
-        .contains("chmod o-w", "Error: No inventory");
+    assertThat(said()).startsWith("Error: Unsafe settings").contains("chmod o-w");
 
     out.reset();
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxrwxrwx"));
     assertThat(plumb("check", path("site.yml"))).isEqualTo(5);
     assertThat(folder.resolve("ran")).doesNotExist();
-    assertThat(said()).contains("plumb.yml:1:12", "plumb.yml:2:22", "\"inventory\" is ignored");
+    assertThat(said()).contains("plumb.yml:1:12", "\"inventory\" could make plumb run");
   }
 
   @Test

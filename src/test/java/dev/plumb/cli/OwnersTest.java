@@ -61,7 +61,7 @@ class OwnersTest extends TeamFixture {
 
   private void leavePending(String command) {
     sh("touch ~shop.down");
-    plumb(3, command);
+    plumb(3, command + " --no-safe");
     sh("rm ~shop.down");
   }
 

@@ -106,21 +106,21 @@ class RenameTest extends TeamFixture {
     at.write("other.yml", play("all", "{copy: {dest: ~d/shop, content: x}}"));
     declare(site("store"));
 
-    plumb(3, "apply site.yml --prune");
+    plumb(3, "apply site.yml --prune --no-safe");
 
     assertThat(entries()).containsExactlyInAnyOrder("shop", "store");
   }
 
   @Test
   void bringsTheFormerFileBackIfItsSuccessorFails() {
-    sh("sed -i /keep_undo/d plumb.yml");
+    sh("sed -i /keep_undo/s/2/0/ plumb.yml");
     apply(site("shop"));
     declare(BEGIN, REJECTED);
 
-    plumb(3, "apply site.yml --prune --safe");
+    plumb(3, "apply site.yml --prune");
     assertThat(entries()).containsExactly("shop");
 
-    assertThat(plumb(3, "apply site.yml --prune")).contains("Leftover restored");
+    assertThat(plumb(3, "apply site.yml --prune --no-safe")).contains("Leftover restored");
     assertThat(entries()).containsExactly("shop");
     assertThat(top.resolve("h/loaded")).hasContent("shop");
 
@@ -134,7 +134,7 @@ class RenameTest extends TeamFixture {
     apply(site("shop"));
     declare("before", BEGIN, REJECTED);
 
-    plumb(3, "apply site.yml --prune");
+    plumb(3, "apply site.yml --prune --no-safe");
 
     assertThat(entries()).containsExactly("shop");
     assertThat(files()).contains("before");

@@ -104,7 +104,7 @@ class RoleHandlersTest extends TeamFixture {
   void restartsTheSameApplicationAfterAFailedRunAndInAnUndo(String handler) throws IOException {
     project(LOOP.replaceFirst("]$", ", " + MIGRATE + "]"), handler);
     sh("touch ~down");
-    run(3, "");
+    run(3, " --no-safe");
     sh("rm ~down");
     run(0, "");
     assertThat(starts()).isEqualTo("shop");
@@ -119,7 +119,7 @@ class RoleHandlersTest extends TeamFixture {
   void findsThePendingUseAfterAnEditOfItsVariables() throws IOException {
     String uses = "roles: [{role: app, app: shop, size: %d}, {role: app, app: blog}], tasks: [%s]";
     project(uses.formatted(1, "fail: {}"), RESTART);
-    run(3, "");
+    run(3, " --no-safe");
     project(uses.formatted(2, ""), RESTART);
     run(0, "");
     assertThat(starts()).isEqualTo("shop");
@@ -131,7 +131,7 @@ class RoleHandlersTest extends TeamFixture {
     String uses = use.formatted("blog") + "meta: flush_handlers, " + use.formatted("shop");
     project("tasks: [" + uses + MIGRATE + "]", RESTART);
     sh("touch ~down");
-    run(3, "");
+    run(3, " --no-safe");
     sh("rm ~down");
     run(0, "");
     assertThat(starts()).isEqualTo("shop");
@@ -140,7 +140,7 @@ class RoleHandlersTest extends TeamFixture {
   @Test
   void restartsNoOtherApplicationForAUseThatIsGone() throws IOException {
     project(LOOP.replaceFirst("]$", ", fail: {}]"), RESTART);
-    run(3, "");
+    run(3, " --no-safe");
     project(LOOP.replace("shop", "wiki"), RESTART);
     assertThat(run(0, "")).contains("Pending handler is gone");
     assertThat(starts()).isEqualTo("wiki");
@@ -250,7 +250,7 @@ class RoleHandlersTest extends TeamFixture {
             .formatted(installation, MIGRATE),
         RESTART);
     sh("touch ~down");
-    run(3, "");
+    run(3, " --no-safe");
     sh("rm ~down; touch ~app-2");
   }
 

@@ -84,10 +84,10 @@ class SafeApplyTest {
     applyANewerCommit();
 
     assertThat(project.run("apply", release("old"))).as(project::output).isEqualTo(6);
-    assertThat(project.output()).contains("Checkout is behind", "git revert", "--no-safe");
+    assertThat(project.output()).contains("Checkout is behind", "git revert", "--allow-older");
     assertThat(project.file("release")).hasContent("new");
 
-    assertThat(project.run("apply", release("old"), "--no-safe")).as(project::output).isZero();
+    assertThat(project.run("apply", release("old"), "--allow-older")).as(project::output).isZero();
     assertThat(project.run("apply", release("older"))).as(project::output).isZero();
   }
 

@@ -231,13 +231,13 @@ class SavedFormsTest {
   }
 
   @Test
-  void warnsOfASecondFileOfSettings() {
+  void refusesASecondFileOfSettings() {
     project.write("plumb.yml", "");
     project.write("plumb.yaml", "forks: 1\n");
 
-    assertThat(project.run("check", "- debug:")).isZero();
+    assertThat(project.run("check", "- debug:")).isEqualTo(5);
 
-    assertThat(project.output()).contains("plumb.yaml is ignored, because there is a plumb.yml.");
+    assertThat(project.output()).contains("plumb.yml has a plumb.yaml beside it.");
   }
 
   @Test

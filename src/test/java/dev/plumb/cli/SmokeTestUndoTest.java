@@ -139,7 +139,7 @@ class SmokeTestUndoTest extends TeamFixture {
   void keepsARepairOfWhatTheLastApplyHasBroken() {
     declareDeploy(GREP);
     deploy(0, "good");
-    plumb(3, "apply site.yml -e v=bad");
+    plumb(3, "apply site.yml --no-safe -e v=bad");
 
     deploy(3, "better");
 

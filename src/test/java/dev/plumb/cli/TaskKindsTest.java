@@ -103,8 +103,8 @@ class TaskKindsTest extends TeamFixture {
     deploy(0, "v1");
     deploy(0, "v2");
     plumb(0, "undo last");
-    plumb(0, "apply site.yml --keep-undo 0 -e v=v2");
-    plumb(0, "apply site.yml --keep-undo 0 -e v=v3");
+    plumb(0, "apply site.yml --no-safe --keep-undo 0 -e v=v2");
+    plumb(0, "apply site.yml --no-safe --keep-undo 0 -e v=v3");
     deploy(0, "v1");
 
     assertThat(plumb(0, "undo last")).contains("Commands not repeated");

@@ -62,7 +62,7 @@ class TraceTest {
 
   @Test
   void printsEachCommandWithItsStatusTimeAndOutput() throws IOException {
-    assertThat(run("apply", TWO_COMMANDS, "-vv"))
+    assertThat(run("apply", TWO_COMMANDS, "-vv", "--no-safe", "--keep-undo=0"))
         .contains(
             """
             [here] round trip, TIME: first probes

@@ -210,7 +210,7 @@ class UndoTest {
   @Test
   void takesNoEarlierRunForTheLastOne() {
     run(0, "apply", CHANGES);
-    expect(0, project.run("apply", at("- copy: {dest: @later, content: x}")));
+    expect(0, project.run("apply", at("- copy: {dest: @later, content: x}"), "--keep-undo", "0"));
     undo(5);
     assertThat(file("old")).hasContent("new");
   }

@@ -3,18 +3,14 @@ package dev.plumb.lab;
 import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.builtin.net.WebHealthModule;
-import dev.plumb.remote.ShellScript;
-import dev.plumb.shell.ShellQuote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the files of {@code plumb init} notice of a release, without an edit. */
+/** What an apply without settings notices of a release. */
 @OnTheLab
 class BadReleaseLabTest {
 
@@ -25,11 +21,6 @@ class BadReleaseLabTest {
       """;
 
   @TempDir Path project;
-
-  @BeforeEach
-  void init() {
-    LabHosts.launch(project, "init").endedWith(0);
-  }
 
   private String apply(int status, String hosts, String tasks) throws IOException {
     Files.writeString(
@@ -59,13 +50,19 @@ class BadReleaseLabTest {
             .formatted(port, answer));
   }
 
-  private static List<String> answers(String launcher, String... except) {
-    List<String> words =
-        ShellScript.of(WebHealthModule.class, "web-health.sh").command(except).words();
-    return output("node0", launcher + " " + ShellQuote.line(words))
+  private List<String> answers(String user, String... except) throws IOException {
+    return apply(
+            0,
+            "node0",
+            """
+            - {web_health: {except: [%s]}, register: web, become: true, become_user: %s}
+            - debug: {msg: "site ${item.port} ${item.name?has_content?then(item.name, '-')} ${item.program} ${item.answer}"}
+              loop: ${web.sites}
+            """
+                .formatted(String.join(", ", except), user))
         .lines()
-        .filter(line -> !line.startsWith("0 "))
-        .map(line -> line.replace(":no_server", ""))
+        .filter(line -> line.startsWith("    site "))
+        .map(line -> line.substring("    site ".length()))
         .toList();
   }
 
@@ -201,7 +198,7 @@ class BadReleaseLabTest {
   @NewHosts(
       value = "node0",
       packages = {"nginx-light", "libnginx-mod-stream", "haproxy"})
-  void asksOnlyThePortsOfHttp() {
+  void asksOnlyThePortsOfHttp() throws IOException {
     output(
         "node0",
         """
@@ -224,10 +221,11 @@ class BadReleaseLabTest {
       "84 - http.server 200"
     };
 
-    assertThat(answers("")).containsExactlyInAnyOrder(all);
-    assertThat(answers("runuser -u nobody --")).containsExactlyInAnyOrder(all);
-    assertThat(answers("", "81", "82", "83", "84")).containsExactly(all[0]);
-    assertThat(answers("rm /usr/bin/curl;")).containsExactlyInAnyOrder(all);
+    assertThat(answers("root")).containsExactlyInAnyOrder(all);
+    assertThat(answers("nobody")).containsExactlyInAnyOrder(all);
+    assertThat(answers("root", "81", "82", "83", "84")).containsExactly(all[0]);
+    output("node0", "rm /usr/bin/curl");
+    assertThat(answers("root")).containsExactlyInAnyOrder(all);
     output("node0", "systemctl is-active other");
   }
 
@@ -248,13 +246,103 @@ class BadReleaseLabTest {
         """);
     String page = "- copy: {dest: /srv/image/index.html, content: %s}\n";
 
-    assertThat(answers("")).containsExactlyInAnyOrder("9001 - container 200", "9002 - httpd 200");
-    assertThat(answers("runuser -u nobody --"))
+    assertThat(answers("root"))
+        .containsExactlyInAnyOrder("9001 - container 200", "9002 - httpd 200");
+    assertThat(answers("nobody"))
         .containsExactlyInAnyOrder("9001 - container 200", "9002 - httpd 200");
     assertThat(apply(0, "node0", page.formatted("a") + "- command: docker restart -t 0 shop"))
         .doesNotContain("Warning");
     assertThat(apply(0, "node0", page.formatted("b")))
         .contains("The container shop on node0 mounts a path that was replaced");
+  }
+
+  @Test
+  @NewHosts(value = "node0", packages = "nginx-light")
+  void followsARedirectAndAsksAProxiedLocation() throws IOException {
+    output("node0", "systemctl start nginx");
+    String site =
+        """
+        - copy:
+            dest: /etc/nginx/conf.d/shop.conf
+            content: |
+              server { location /stream { } location = / { return 302 /login; } location /login { return %d; }
+                location /api/ { proxy_pass http://127.0.0.1:82; } listen 81; }
+              server { listen 82; location /api/ { return %d; } }
+          notify: reload
+        """;
+    apply(0, "node0", site.formatted(200, 200));
+
+    assertThat(apply(3, "node0", site.formatted(500, 200)))
+        .contains("answers GET /login with 500", "works again");
+    assertThat(apply(3, "node0", site.formatted(200, 500)))
+        .contains("port 81, /api/", "works again");
+  }
+
+  @Test
+  @NewHosts(value = "node0", packages = "apache2")
+  void asksEachVirtualHostOfApache() throws IOException {
+    output("node0", "systemctl start apache2");
+    String site =
+        """
+        - copy:
+            dest: /etc/apache2/sites-enabled/shop.conf
+            content: "<VirtualHost *:80>\\nServerName shop.test\\nRedirect %d /\\n</VirtualHost>\\n"
+        - service: {name: apache2, state: reloaded}
+        """;
+    apply(0, "node0", site.formatted(204));
+
+    assertThat(apply(3, "node0", site.formatted(500)))
+        .contains("shop.test, port 80", "works again");
+  }
+
+  @Test
+  @NewHosts(
+      value = {"node0", "node1"},
+      packages = "nginx-light")
+  void undoesTheOtherBackendIfABalancedSiteStaysBroken() throws IOException {
+    for (String host : List.of("node0", "node1")) {
+      output(
+          host,
+          """
+          set -e; echo 200 >/srv/status
+          printf '%s\\n' 'from http.server import *' 'class Page(BaseHTTPRequestHandler):' \\
+            '  def do_GET(self): self.send_response(int(open("/srv/status").read())); self.end_headers()' \\
+            'HTTPServer(("", 82), Page).serve_forever()' >/srv/shop.py
+          systemd-run -q -u shop python3 /srv/shop.py; until curl -s 127.0.0.1:82; do sleep 0.1; done
+          """);
+    }
+    output(
+        "node0",
+        "echo 'upstream shop { server %s:82; server 127.0.0.1:82; } server { listen 81; location / { proxy_pass http://shop; } }' >/etc/nginx/conf.d/shop.conf; systemctl restart nginx"
+            .formatted(LabHosts.address("node1")));
+
+    apply(3, "node1,node0", "- copy: {dest: /srv/status, content: '500'}");
+
+    assertThat(List.of(output("node0", "cat /srv/status"), output("node1", "cat /srv/status")))
+        .containsOnly("200");
+  }
+
+  @Test
+  @NewHosts(
+      value = "node0",
+      packages = {"busybox-static", "docker.io", "logrotate", "nftables", "nginx-light"})
+  void bringsBackTheRulesOfDockerAndFindsItsPortsWithoutAProxy() throws IOException {
+    output(
+        "node0",
+        """
+        set -e; systemctl stop nginx; mkdir /srv/image; cd /srv/image
+        systemctl start docker; cp /bin/busybox .; echo shop >index.html; tar -c . | docker import - shop
+         echo 'DOCKER_OPTS=--userland-proxy=false' >>/etc/default/docker
+        systemctl restart docker; docker run -d --stop-timeout 0 -p 9001:80 shop /busybox httpd -f
+        until curl -s 127.0.0.1:9001; do sleep 0.1; done; ! pgrep docker-proxy
+        """);
+    assertThat(answers("root")).containsExactly("9001 - container 200");
+
+    assertThat(apply(0, "node0", "- command: nft flush ruleset"))
+        .contains("Rules of docker deleted", "works again");
+
+    assertThat(output("node0", "curl -s %s:9001".formatted(LabHosts.address("node0"))))
+        .isEqualTo("shop");
   }
 
   private static void serve(String host) {

@@ -44,7 +44,12 @@ class InitCommandTest {
     assertThat(project.resolve("templates/jupyter/Dockerfile.ftl")).exists();
     assertThat(
             plumb(
-                "up", project.resolve("playbooks/cluster.yml").toString(), "-C", "--syntax-check"))
+                "up",
+                project.resolve("playbooks/cluster.yml").toString(),
+                "-i",
+                project.resolve("inventory/hosts.yml").toString(),
+                "-C",
+                "--syntax-check"))
         .as(output())
         .isZero();
   }

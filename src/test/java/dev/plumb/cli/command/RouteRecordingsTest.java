@@ -83,8 +83,11 @@ class RouteRecordingsTest {
         project.directory().resolve("site.yml"),
         "- hosts: all\n" + route.play.replace("HOST", host.toString()).indent(2));
     switch (kind) {
-      case PLAIN -> assertThat(project.run("apply", "-vv")).as(project::output).isZero();
-      case SAFE -> assertThat(project.run("apply", "--safe", "-vv")).as(project::output).isZero();
+      case PLAIN ->
+          assertThat(project.run("apply", "--no-safe", "--keep-undo=0", "-vv"))
+              .as(project::output)
+              .isZero();
+      case SAFE -> assertThat(project.run("apply", "-vv")).as(project::output).isZero();
       case PLAN -> {
         String plan = directory.resolve("site.plan").toString();
         assertThat(project.run("plan", "-o", plan)).as(project::output).isEqualTo(2);

@@ -198,6 +198,10 @@ final class TestFleet {
     words.addAll(List.of("apply", project + "/site.yml", "-i", project + "/hosts.yml"));
     words.addAll(List.of("--host-keys", "off"));
     words.addAll(List.of(more));
+    if (!words.contains("--safe")) {
+      // A safe apply is relayed.
+      words.add("--no-safe");
+    }
     return words;
   }
 

@@ -45,15 +45,14 @@ class SettleOptionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "false, --forks=1, 5000, false",
+    "false, --forks=1, 5000, true",
     "true, --forks=1, 5000, true",
-    "true, --safe, 5000, false",
     "false, --settle=auto, 5000, true",
     "true, --settle=0, 0, false",
     "true, --settle=2.5s, 2500, false",
     "true, --settle=1m, 60000, false"
   })
-  void endsEarlyOnlyOnRequestOrForAPerson(
+  void endsEarlyUnlessATimeIsGiven(
       boolean isTerminal, String option, long millis, boolean endsEarly) {
     assertThat(read(isTerminal, option))
         .isEqualTo(new Settle(Duration.ofMillis(millis), endsEarly));

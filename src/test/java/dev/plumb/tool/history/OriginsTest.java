@@ -100,7 +100,8 @@ class OriginsTest {
   /** Applies the playbook, whose last task runs these commands. */
   private void endWith(String commands, int status) throws IOException {
     write("end", commands);
-    assertThat(plumb("apply", file("site.yml"), "-i", file("hosts.yml"))).isEqualTo(status);
+    assertThat(plumb("apply", file("site.yml"), "-i", file("hosts.yml"), "--no-safe"))
+        .isEqualTo(status);
     Files.delete(folder.resolve("end"));
   }
 

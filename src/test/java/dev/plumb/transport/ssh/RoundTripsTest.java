@@ -188,7 +188,8 @@ class RoundTripsTest {
             "-i",
             temp.resolve("hosts.yml").toString(),
             "--host-keys",
-            "off");
+            "off",
+            command.equals("apply") ? "--no-safe" : "--no-validate");
     assertThat(out.toString(StandardCharsets.UTF_8)).contains("ok=5 changed=0");
     assertThat(status).isZero();
   }
