@@ -9,7 +9,7 @@
 #   socat and zstd. With -e teardown_autoremove=false, automatically installed packages stay too;
 # - your packet filters and links;
 # - the backups in /var/backups, their password in /etc/plumb-backup, and the time of the last one in /var/lib/plumb-cluster;
-# - the journal, and plumb's record in /var/lib/plumb. With keep_undo, that has copies of removed files, secrets included.
+# - the journal, and plumb's record in /var/lib/plumb. That has copies of removed files, secrets included.
 
 - name: confirm the teardown
   hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$

@@ -82,7 +82,7 @@ class Life:
 
     def apply(self) -> Faults:
         together(*(functools.partial(self._prepare, place.host) for place in (self.plain, self.planned, *[self.peer] * self.has_ansible)))
-        ours, *theirs = together(lambda: self.plain.apply("first"), *[self._ansible_first] * self.has_ansible)
+        ours, *theirs = together(lambda: self.plain.apply("first", "--no-safe"), *[self._ansible_first] * self.has_ansible)
         if theirs and theirs[0].status:
             raise Blocked(f"the project does not work on the lab: {theirs[0]}")
         if ours.status:
@@ -294,7 +294,7 @@ class Life:
     def _beside_twin(self, label: str, protected: Callable[[], T]) -> tuple[Run, T]:
         with ThreadPoolExecutor() as pool:
             other = pool.submit(protected)
-            plain = self.plain.apply(label)
+            plain = self.plain.apply(label, "--no-safe")
         if plain.status:
             raise Blocked(f"the twin has no result: {plain}")
         self.twin = self.plain.host.snapshot()

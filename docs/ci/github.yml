@@ -61,7 +61,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/plumb
         with:
-          command: plan site.yml -i ${{ env.PLUMB_INVENTORY }} --validate -o site.plan
+          command: plan site.yml -i ${{ env.PLUMB_INVENTORY }} -o site.plan
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}
@@ -103,7 +103,7 @@ jobs:
           done
       - uses: ./.github/actions/plumb
         with:
-          command: plan site.yml -i ${{ env.PLUMB_INVENTORY }} --validate -o site.plan
+          command: plan site.yml -i ${{ env.PLUMB_INVENTORY }} -o site.plan
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}
@@ -121,7 +121,7 @@ jobs:
           path: site.plan
       - uses: ./.github/actions/plumb
         with:
-          command: apply --plan site.plan --reviewed .reviewed --allow-declared --safe
+          command: apply --plan site.plan --reviewed .reviewed --allow-declared
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}
@@ -155,7 +155,7 @@ jobs:
         run: gh run download --name "plan-$DIGEST"
       - uses: ./.github/actions/plumb
         with:
-          command: apply --plan site.plan --approve ${{ inputs.digest }} --allow-unknown --safe
+          command: apply --plan site.plan --approve ${{ inputs.digest }} --allow-unknown
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}

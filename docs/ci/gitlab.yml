@@ -58,7 +58,7 @@ plan:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
   environment: {name: plan, action: verify}
   script:
-    - plumb plan site.yml -i "$PLUMB_INVENTORY" --validate -o site.plan $_login --report markdown=plan.md --report gitlab=quality.json --report junit=junit.xml || exit $?
+    - plumb plan site.yml -i "$PLUMB_INVENTORY" -o site.plan $_login --report markdown=plan.md --report gitlab=quality.json --report junit=junit.xml || exit $?
   allow_failure:
     exit_codes: 2
   artifacts:
@@ -91,8 +91,8 @@ deploy:
           api "jobs/artifacts/refs%2Fmerge-requests%2F$_number%2F$_ref/raw/site.plan?job=plan" --create-dirs -o ".reviewed/$_number-$_ref" || true
         done
       done
-    - plumb plan site.yml -i "$PLUMB_INVENTORY" --validate -o site.plan $_login --report markdown=plan.md || [ $? = 2 ]
-    - plumb apply --plan site.plan --reviewed .reviewed --allow-declared --safe $_login || exit $?
+    - plumb plan site.yml -i "$PLUMB_INVENTORY" -o site.plan $_login --report markdown=plan.md || [ $? = 2 ]
+    - plumb apply --plan site.plan --reviewed .reviewed --allow-declared $_login || exit $?
   allow_failure:
     exit_codes: 6
   artifacts:
@@ -108,7 +108,7 @@ approve:
       allow_failure: true
   script:
     - git fetch -q origin "$CI_DEFAULT_BRANCH" && git checkout -q --detach "$(cat .planned)" && install_roles
-    - plumb apply --plan site.plan --allow-unknown --safe $_login
+    - plumb apply --plan site.plan --allow-unknown $_login
 
 drift:
   environment: {name: production, action: verify}

@@ -1,4 +1,2 @@
 project: shop
 inventory: hosts.yml
-keep_undo: 10
-validate: true

@@ -75,7 +75,7 @@ class Runs:
             subprocess.run([plumb, "convert", self.results / "ansible", "-o", project], capture_output=True, check=False)
         else:
             shutil.copytree(self.results / "ansible", project)
-        verbs = {"check": "check --diff", "1": "apply", "2": "apply"}
+        verbs = {"check": "check --diff", "1": "apply --no-safe", "2": "apply --no-safe"}
         self._run(form, {run: f"{plumb} {verb} {FORMS[form]} --no-color --report=jsonl=../{form}.{run}.statuses" for run, verb in verbs.items()})
 
     def _run(self, tool: str, commands: dict[str, str]) -> None:

@@ -99,7 +99,7 @@ public final class LateDeaths {
   private static Diagnostic warning(
       HostName host, ServiceStatus service, String run, TaskContext context) {
     String text =
-        "%s on %s worked when an earlier apply last looked at it, and %s. If that apply is the cause, correct the project and apply again. With keep_undo, this takes it back:"
+        "%s on %s worked when an earlier apply last looked at it, and %s. If that apply is the cause, correct the project and apply again. This takes it back:"
             .formatted(
                 service.title(),
                 host,

@@ -103,7 +103,7 @@ public final class RunSummary {
                   case FAILED -> " failed";
                   case EXISTING_ERROR -> " with an error that the host has already";
                   case NOT_VALIDATED -> " not validated";
-                  case SKIPPED -> " skipped (see --validate)";
+                  case SKIPPED -> " skipped";
                 })
         .collect(Collectors.joining(", ", "Validations: ", "."));
   }

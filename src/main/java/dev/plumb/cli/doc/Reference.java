@@ -155,7 +155,8 @@ public final class Reference {
     sections.add(
         new Section(
             "Settings",
-            "plumb.yml in the working directory is a mapping of these settings. An option on the"
+            "plumb.yml is a mapping of these settings. It is in the working directory, or else the"
+ + " nearest one above the playbook holds, with paths relative to it. An option on the"
                 + " command line overrides its setting. Use a list for an option that can be"
                 + " repeated, and true for one without a value.",
             ProjectSettings.names().stream().map(this::setting).toList()));

@@ -27,5 +27,9 @@ while [ $quiet -lt "$2" ]; do
 done
 [ "$(systemctl is-system-running)" != stopping ] && mkdir decided || exit
 { restore_network; restore_filter; restore_sshd; } 3>report
-[ ! -s report ] || logger -t plumb "A run was lost, and no new login has followed. Restored: $(tr -s '\n ' ' ' <report)"
+if [ -s report ]; then
+  logger -t plumb "A run was lost, and no new login has followed. Restored: $(tr -s '\n ' ' ' <report)"
+  # sshd may never learn that the connection has ended, and its shell holds the lock.
+  [ -z "$bytes" ] || kill "$1"
+fi
 mv report restored
