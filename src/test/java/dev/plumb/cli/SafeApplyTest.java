@@ -59,7 +59,7 @@ class SafeApplyTest {
     assertThat(project.run("apply", "- {fail: {}, when: ansible_check_mode}\n" + release("new")))
         .as(project::output)
         .isZero();
-    assertThat(project.output()).contains("Warning: Not validated");
+    assertThat(project.output()).doesNotContain("Warning");
     assertThat(project.file("release")).hasContent("new");
   }
 

@@ -50,7 +50,7 @@ class WithoutFootprintTest {
         """;
 
     assertThat(run("apply", tasks, "--safe")).as(project::output).isEqualTo(3);
-    assertThat(project.output()).contains("Validations: 1 failed");
+    assertThat(project.output()).contains("Validation failed");
     assertThat(project.file("flag")).doesNotExist();
   }
 

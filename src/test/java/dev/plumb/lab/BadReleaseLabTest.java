@@ -281,7 +281,9 @@ class BadReleaseLabTest {
   @Test
   @NewHosts(value = "node0", packages = "apache2")
   void asksEachVirtualHostOfApache() throws IOException {
-    output("node0", "systemctl start apache2");
+    output(
+        "node0",
+        "sed -i 's/AllowOverride None/AllowOverride All/' /etc/apache2/apache2.conf; systemctl restart apache2");
     String site =
         """
         - copy:
@@ -293,6 +295,19 @@ class BadReleaseLabTest {
 
     assertThat(apply(3, "node0", site.formatted(500)))
         .contains("shop.test, port 80", "works again");
+
+    // The page leads to no service, and the command is a lasting change.
+    assertThat(
+            apply(
+                3,
+                "node0",
+                """
+                - copy: {dest: /etc/apache2/conf-enabled/pages.conf, content: "ServerTokens Prod\\n"}
+                - copy: {dest: /var/www/html/.htaccess, content: Typo}
+                - command: touch /srv/deployed
+                - service: {name: apache2, state: reloaded}
+                """))
+        .contains("works again");
   }
 
   @Test

@@ -31,7 +31,7 @@ class WayInLabTest {
     ADDRESS(
         """
         - lineinfile: {path: %s, regexp: ^Address=, line: Address=192.0.2.9/24}
-        - shell: systemctl restart systemd-networkd; sleep 3
+        - shell: ip address flush dev host0; systemctl restart systemd-networkd
         """
             .formatted(NETWORK)),
     IFUPDOWN(

@@ -1,7 +1,6 @@
 package dev.plumb.builtin.net;
 
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +36,7 @@ record Visit(
   /** Returns where a redirect leads, if that is one of these sites. */
   Optional<Visit> redirected(String location, List<Visit> sites) {
     try {
-      URI to =
-          new URI(scheme(), null, host(), port, "/", null, null)
-              .resolve(new URI(path))
-              .resolve(new URI(location));
+      URI to = URI.create(scheme() + "://" + host() + ":" + port + path).resolve(location);
       int toPort = to.getPort() > 0 ? to.getPort() : "https".equals(to.getScheme()) ? 443 : 80;
       String page =
           (to.getRawPath() == null || to.getRawPath().isEmpty() ? "/" : to.getRawPath())
@@ -53,7 +49,7 @@ record Visit(
           .filter(site -> page.startsWith(site.path))
           .max(Comparator.comparingInt(site -> site.path.length()))
           .map(site -> site.of(page));
-    } catch (URISyntaxException _) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

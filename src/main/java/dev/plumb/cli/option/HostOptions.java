@@ -296,7 +296,9 @@ public record HostOptions(
 
   private static RecordOptions records(
       ParseResult given, Mode mode, ProcessEnvironment environment) {
-    int keep = given.matchedOptionValue("--keep-undo", KEPT_UNDOS);
+    int keep =
+        given.matchedOptionValue(
+            "--keep-undo", given.commandSpec().name().equals("test") ? 0 : KEPT_UNDOS);
     if (keep < 0) {
       throw Flags.invalid("--keep-undo", "must not be negative, but is " + keep);
     }

@@ -51,9 +51,9 @@ public final class RetryFile {
           out -> out.write(Bytes.utf8(String.join("\n", unfinished) + "\n").toArray()));
       boolean narrows =
           !ended.hosts().keySet().stream().map(HostName::value).allMatch(unfinished::contains);
-      // A run ends with one piece of advice. A script may look for it in any case.
+      // A run ends with one piece of advice.
       return Optional.of("To continue with the unfinished hosts only:\n    --limit @" + FILE)
-          .filter(_ -> ended.notUndone().isEmpty() && (narrows || !environment.terminals().out()));
+          .filter(_ -> ended.notUndone().isEmpty() && narrows);
     } catch (IOException e) {
       // The run counts more than this file, and its recap names the hosts.
       return Optional.of(FILE + " lists the hosts of an earlier run: " + e.getMessage() + ".")

@@ -180,10 +180,11 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
     }
     String then = former.get().answer;
     boolean isDoubtful =
-        (now.answer.startsWith("4") && !then.startsWith("4"))
+        (now.answer.matches("4(?!01)..") && !then.startsWith("4"))
             || (now.cause == Cause.POSSIBLE_LOOP && former.get().cause != now.cause);
     return Optional.of("%s. Before the run, the answer was %s.".formatted(now.describe(), then))
-        .filter(_ -> !now.works() || isDoubtful);
+        .filter(
+            _ -> isDoubtful || !(now.works() || (now.answer.equals(GONE) && then.startsWith("4"))));
   }
 
   private Optional<Site> find(Site other) {

@@ -91,7 +91,8 @@ final class WayInWatch {
   private static boolean mayCut(ModuleCall<?, ?> call) {
     Footprint footprint = call.footprint();
     return !call.instance().task().neverChanges()
-        && (footprint.reach() == Footprint.Reach.UNDECLARED
+        && (call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
+            || footprint.reach() == Footprint.Reach.UNDECLARED
             || footprint.resources().stream().anyMatch(ResourceUse::manages)
             || footprint.paths().stream()
                 .anyMatch(use -> use.changes() && use.path().value().matches("/(etc(/.*)?)?")));

@@ -48,6 +48,10 @@ public final class DownService {
             .toList();
   }
 
+  DownService withoutLog() {
+    return new DownService(machine, verdict, effects, "", hasHiddenContent);
+  }
+
   private boolean concerns(TaskEffect effect) {
     return effect.concerns(service())
         || effect.orders().stream().anyMatch(order -> order.namesNeedOf(service()));

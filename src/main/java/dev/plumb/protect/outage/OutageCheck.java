@@ -1,6 +1,7 @@
 package dev.plumb.protect.outage;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.LogHeading;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.Feature;
 import dev.plumb.engine.OwnTask;
@@ -10,6 +11,7 @@ import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.module.outage.ServiceStatus;
 import dev.plumb.module.outage.Settle;
 import dev.plumb.project.playbook.Play;
@@ -61,6 +63,9 @@ public final class OutageCheck implements Feature, HostCheck {
   /** The services that the last comparison of each machine has found down. */
   private final Map<ChangedMachine, List<DownService>> down = new ConcurrentHashMap<>();
 
+  /** The last failure of a task on each host that has quoted the log of a service. */
+  private final Map<HostName, String> shownLogs = new ConcurrentHashMap<>();
+
   public OutageCheck(EngineRun run) {
     this.shared = run.shared();
     this.context = shared.tasks();
@@ -72,6 +77,16 @@ public final class OutageCheck implements Feature, HostCheck {
   @Override
   public List<Outage> outages() {
     return List.copyOf(outages.values());
+  }
+
+  @Override
+  public void taskEnded(TaskOnHost on, List<Outcome> items, Outcome outcome) {
+    outcome
+        .problem()
+        .map(Diagnostic::detail)
+        .filter(detail ->
+            detail.contains(LogHeading.END_OF_LOG.text()) && !on.instance().task().isGuarded())
+        .ifPresent(detail -> shownLogs.put(on.host().name(), detail));
   }
 
   public boolean failsHosts() {
@@ -195,8 +210,8 @@ public final class OutageCheck implements Feature, HostCheck {
                 .toList();
         add(
             key,
-            service.outage(
-                !failing.isEmpty(), context.events()::masked, context.events()::maskedLog),
+            (isLogShown(machine, service) ? service.withoutLog() : service)
+                .outage(!failing.isEmpty(), context.events()::masked, context.events()::maskedLog),
             TASK,
             failing,
             play);
@@ -207,6 +222,10 @@ public final class OutageCheck implements Feature, HostCheck {
         }
       }
     }
+  }
+
+  private boolean isLogShown(ChangedMachine machine, DownService service) {
+    return shownLogs.getOrDefault(machine.name(), "").contains(service.title());
   }
 
   private void blame(List<Object> key, List<HostRun> hosts) {

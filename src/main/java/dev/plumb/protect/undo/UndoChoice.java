@@ -174,6 +174,15 @@ final class UndoChoice {
                           rest,
                           List.of(union(bans.get(), canAskAgain ? ofNewServices() : Set.of())),
                           rest.with(hasSuccessor && !damage.others().isEmpty(), Extent.STOPS))));
+      // A site also depends on files that its server's unit does not name, such as its pages.
+      attempts.add(() ->
+          ofRest(damage).stream()
+              .filter(rest ->
+                  !Set.of(TEST).containsAll(damage.others())
+                      && !rest.changes().containsAll(unattributed()))
+              .map(rest ->
+                  new UndoSelection(
+                      union(rest.changes(), unattributed()), rest.extent(), rest.revived())));
       attempts.add(() -> ofAccessFiles(damage).stream());
     }
     return attempts.stream()

@@ -306,9 +306,21 @@ public final class TerminalReport implements EventSink {
             || result.hasCause(ResultCause.Kind.CONSEQUENCE))) {
       result.message().ifPresent(text -> text.lines().forEach(line -> lines.add("    " + line)));
     }
+    // The playbook expects such a failure.
+    boolean isExpected = result.excuse() == Excuse.IGNORED && !verbose;
     group
         .problem()
-        .map(problem -> !verbose ? withoutTask(problem, result) : problem)
+        .filter(_ -> isExpected)
+        .ifPresent(problem ->
+            lines.add(
+                "    "
+                    + problem.summary()
+                    + ": "
+                    + problem.detail().lines().findFirst().orElse("").replaceFirst(":$", "")));
+    group
+        .problem()
+        .filter(_ -> !isExpected)
+        .map(problem -> verbose ? problem : withoutTask(problem, result))
         .map(problem -> ResultText.wrapped(problem, screen.columns(), 2))
         .ifPresent(problem -> lines.addAll(printer.lines(problem, screen.columns())));
     print(lines);

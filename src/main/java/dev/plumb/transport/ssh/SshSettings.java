@@ -144,10 +144,9 @@ final class SshSettings {
     return options.number("connectionattempts", Integer.MAX_VALUE).orElse(1);
   }
 
-  /** How often to send something over an idle connection. */
+  /** How often to send something over an idle connection; 0 if the user has not said. */
   int aliveInterval() {
-    // A host that watches its way in takes silence for a lost run.
-    return options.seconds("serveraliveinterval").filter(own -> own > 0 && own < 5).orElse(5);
+    return options.seconds("serveraliveinterval").orElse(0);
   }
 
   /** The private keys that variables name. */

@@ -31,7 +31,7 @@ fi
 for program in nft iptables ip6tables; do filter_rules $program >$program 2>/dev/null || rm -f $program; done
 end_watch "$watch"
 # This login also ends the watches of lost runs.
-for other in /run/plumb-way-in.*/endpoint; do : >"${other%/*}/login"; done
+for other in /run/plumb-way-in.*/endpoint; do [ "$other" = "$watch.new/endpoint" ] || : >"${other%/*}/login"; done
 mv "$watch.new" "$watch" || exit
 setsid /bin/sh watch "$sshd" "$2" </dev/null >/dev/null 2>&1 &
 echo armed

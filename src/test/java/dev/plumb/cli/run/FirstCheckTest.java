@@ -33,7 +33,7 @@ class FirstCheckTest {
         .lines()
         .map(line -> line.replace("would change", "changed"))
         .filter(line -> line.matches("( {4}|changed|unknown|failed).*"))
-        .filter(line -> !line.startsWith("    after \""))
+        .filter(line -> !line.startsWith("    after \"") && !line.equals("    content (pending):"))
         .map(line -> line.replace(" (pending)", "").replaceAll(" +", " "))
         .toList();
   }
@@ -90,7 +90,7 @@ class FirstCheckTest {
         """);
 
     assertThat(run("check", "-D"))
-        .contains("unknown=1", "content: unknown -> sha256:", "+a=1")
+        .contains("unknown=1", "content: unknown -> file", "+a=1")
         .contains("known after applying \"unpack\"\n");
   }
 

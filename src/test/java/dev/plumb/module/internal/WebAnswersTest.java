@@ -21,6 +21,8 @@ class WebAnswersTest {
           nginx 404 | 80 - nginx 401 | fine
           nginx 503 | 80 - nginx 503 | fine
           nginx 200 | 80 - caddy 200 | fine
+          nginx 200 | 80 - nginx 401 | fine
+          nginx 403 | '' | fine
           nginx 200 | 80 - nginx 500 | broken
           nginx 404 | 80 - nginx 502 | broken
           nginx 200 | 80 - nginx 504 | broken

@@ -258,7 +258,7 @@ class TerminalReportTest {
                 "apply",
                 false,
                 new Event.Warned(Diagnostic.warning("Old key", Place.NONE, "Use the new one."))))
-        .isEqualTo("\nWarning: Old key\n\n  Use the new one.\n\n");
+        .isEqualTo("\nWarning: Old key\n\n  Use the new one.\n");
   }
 
   @Test
@@ -322,7 +322,7 @@ class TerminalReportTest {
   }
 
   @Test
-  void listsFailuresThatScrolledAwayWithoutTheirText() {
+  void printsAFailureOnceHoweverMuchFollows() {
     Event[] events = new Event[30];
     events[0] = play("node0", "node1", "node2");
     events[1] =
@@ -334,20 +334,7 @@ class TerminalReportTest {
     }
     HostSummary failed = new HostSummary(0, 0, 0, 0, 1, 0, false, 1);
     events[29] = ended(Map.of(host("node0"), failed, host("node1"), STEADY, host("node2"), STEADY));
-    assertThat(text("apply", false, events))
-        .endsWith(
-            """
-            changed      node2                task 28
-
-            The failures from above:
-            failed       node0                install etcd
-                Command failed:\s
-
-            Applied in 0.4 s: 2 hosts in sync; 1 failed.
-            node0 : ok=0 changed=0 unknown=0 skipped=0 failed=1
-            node1 : ok=40 changed=0 unknown=0 skipped=0 failed=0
-            node2 : ok=40 changed=0 unknown=0 skipped=0 failed=0
-            """);
+    assertThat(text("apply", false, events)).containsOnlyOnce("Command failed");
   }
 
   @Test

@@ -48,7 +48,8 @@ public final class SmallClient extends SSHClient {
    */
   public SmallClient(Config config, int aliveInterval) {
     super(config);
-    this.aliveInterval = aliveInterval;
+    // A host that watches its way in takes silence for a lost run.
+    this.aliveInterval = aliveInterval > 0 && aliveInterval < 5 ? aliveInterval : 5;
   }
 
   @Override
