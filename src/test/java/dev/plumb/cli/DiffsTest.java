@@ -59,7 +59,7 @@ class DiffsTest {
   void showsTheLinesInEachCommand(String task) {
     project.write("tree/a/b/app.conf", "workers 8\n");
     String tasks = "- " + task.replace("HOST/../", folder + "/");
-    String[] lines = {"--- host/app.conf (before)", "-workers 2\n", "+workers 8\n"};
+    String[] lines = {"@@ host/app.conf", "-workers 2\n", "+workers 8\n"};
 
     assertThat(run("check", tasks)).doesNotContain("workers", "no lines");
     assertThat(check(tasks)).contains(lines);
@@ -127,7 +127,7 @@ class DiffsTest {
     String copy = "- copy: {src: HOST/source, dest: HOST/app.conf, remote_src: true}";
 
     assertThat(check("- copy: {src: app.conf, dest: HOST/source}\n" + copy))
-        .containsPattern("app.conf \\(after\\)\n.*\n *-workers 2\n *\\+workers 8");
+        .containsPattern("@@ host/app.conf\n *-workers 2\n *\\+workers 8");
     assertThat(check("- command: sed -i s/4/5/ HOST/source\n" + copy))
         .contains("(no lines of host/app.conf: an earlier task may change its source)");
   }
@@ -143,7 +143,7 @@ class DiffsTest {
         - file: {path: HOST/%1$s/20, state: absent}
         - assemble: {src: HOST/%1$s, dest: HOST/app.conf}
         """;
-    String lines = "app.conf \\(after\\)\n.*\n *-workers 2\n *-debug\n *\\+workers 8\n";
+    String lines = "@@ host/app.conf\n *-workers 2\n *-debug\n *\\+workers 8\n";
 
     assertThat(check(tasks.formatted("parts"))).containsPattern(lines);
     assertThat(check("- file: {path: HOST/new, state: directory}\n" + tasks.formatted("new")))
@@ -248,7 +248,7 @@ class DiffsTest {
             .replace("TREE", project.path("tree"));
 
     assertThat(run("plan", tasks, "-o", project.path("next.plan")))
-        .contains("host/remote (after)", "host/far/tree/" + name + " (after)", "********")
+        .contains("@@ host/remote", "@@ host/far/tree/" + name, "********")
         .doesNotContain("SECRET");
     assertThat(Files.readString(project.file("next.plan"))).doesNotContain("SECRET");
   }
@@ -332,7 +332,7 @@ class DiffsTest {
     project.write("tree/a\n+forged\033", "text\n");
 
     assertThat(check("- copy: {src: %s/tree/, dest: HOST/, remote_src: true}".formatted(folder)))
-        .contains("--- host/a\\u000a+forged\\u001b (before)");
+        .contains("@@ host/a\\u000a+forged\\u001b");
   }
 
   @Test

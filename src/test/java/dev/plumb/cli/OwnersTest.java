@@ -376,10 +376,10 @@ class OwnersTest extends TeamFixture {
     assertThat(plumb(0, "apply site.yml"))
         .contains(
             "4 leftovers are", "still grants access on one: line key of bob in ~authorized_keys");
-    assertThat(plumb(0, "check site.yml"))
+    assertThat(plumb(2, "check site.yml"))
         .containsSubsequence("key of bob", "file ~b", "2 more stay, and need no decision")
         .doesNotContain("~x");
-    assertThat(plumb(0, "check site.yml -v")).contains("~x (stays: it has other content");
+    assertThat(plumb(2, "check site.yml -v")).contains("~x (stays: it has other content");
   }
 
   @ParameterizedTest

@@ -96,12 +96,11 @@ class QuietTerminalTest {
   }
 
   @Test
-  void keepsTheDigestsAndFilesInAPipe() {
+  void printsWholeFilesOnRequest() {
     play("app1", FILES);
 
-    assertThat(inPipe("apply")).as(output).isZero();
-    assertThat(output)
-        .contains("+whole one", "+whole five", "content: absent -> sha256:", "+++ edited (after)");
+    assertThat(inPipe("apply -D")).as(output).isZero();
+    assertThat(output).contains("+whole one", "+whole five", "@@ edited");
   }
 
   @Test
@@ -175,12 +174,12 @@ class QuietTerminalTest {
   }
 
   @Test
-  void quotesTheLineOfAFailedTaskOnlyInAPipe() {
+  void quotesTheLineOfAFailedTaskOnlyOnRequest() {
     play("app1", "- {name: stop, command: 'false'}");
 
     atTerminal("apply");
     assertThat(output).contains("site.yml:3:").doesNotContain("3 | ");
-    inPipe("apply");
+    inPipe("apply -v");
     assertThat(output).contains("site.yml:3:", "3 | ");
   }
 
@@ -237,7 +236,7 @@ class QuietTerminalTest {
         - {name: three, blockinfile: {path: DIR/block3, block: x, marker: "# {mark} ANSIBLE MANAGED BLOCK"}}
         """);
 
-    inPipe("check");
+    inPipe("check -v");
     assertThat(output.lines().filter("Warning: Block has no end"::equals)).as(output).hasSize(3);
 
     atTerminal("check");
@@ -255,7 +254,7 @@ class QuietTerminalTest {
         - {name: two, debug: {msg: "{{ b }}"}}
         """);
 
-    inPipe("check");
+    inPipe("check -v");
     long apart = output.lines().filter(line -> line.startsWith("Warning:")).count();
     atTerminal("check");
 

@@ -28,7 +28,7 @@ if way >network; then
   ip $family -o route show table all >routes
   ip $family rule show >rules
 fi
-for program in nft iptables ip6tables; do filter_rules $program >$program 2>/dev/null || rm -f $program; done
+for program in nft iptables ip6tables; do filter_rules $program >dump.$program 2>/dev/null || rm -f dump.$program; done
 end_watch "$watch"
 # This login also ends the watches of lost runs.
 for other in /run/plumb-way-in.*/endpoint; do [ "$other" = "$watch.new/endpoint" ] || : >"${other%/*}/login"; done

@@ -54,13 +54,13 @@ restore_network() {
   for _ in 1 2 3 4 5 6 7 8 9 10; do [ "$changed" ] && ! has_way && sleep 1 || break; done
   has_way || { state=$own_state; load_network; }
 }
-has_rules() { [ ! -e "$1" ] || [ "$(filter_rules "$1" | inbound "$1")" = "$(inbound "$1" <"$1")" ]; }
+has_rules() { [ ! -e "dump.$1" ] || [ "$(filter_rules "$1" | inbound "$1")" = "$(inbound "$1" <"dump.$1")" ]; }
 # shellcheck disable=SC2086 # a list of paths
 restore_filter() {
   if has_rules nft && has_rules iptables && has_rules ip6tables; then return; fi
   echo 'its packet filter' >&3
   grep -qs ^ENABLED=yes files/etc/ufw/ufw.conf || ! grep -qs ^ENABLED=yes /etc/ufw/ufw.conf || quietly ufw disable
-  grep -qs '^table inet firewalld' nft || ! firewall-cmd --state || quietly systemctl disable --now firewalld
+  grep -qs '^table inet firewalld' dump.nft || ! firewall-cmd --state || quietly systemctl disable --now firewalld
   # These two cannot do without the files of their package.
   paths=
   for path in $filter_files; do
@@ -71,7 +71,7 @@ restore_filter() {
   put_back
   ! grep -qs ^ENABLED=yes /etc/ufw/ufw.conf || quietly ufw reload
   ! firewall-cmd --state || quietly firewall-cmd --reload
-  for program in nft iptables ip6tables; do has_rules $program || inbound $program <$program | load_rules $program; done
+  for program in nft iptables ip6tables; do has_rules $program || inbound $program <dump.$program | load_rules $program; done
 }
 # shellcheck disable=SC2086 # a list of paths
 restore_sshd() {
