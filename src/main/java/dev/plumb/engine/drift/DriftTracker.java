@@ -474,11 +474,12 @@ public final class DriftTracker {
    * @param more other bookkeeping for the same requests
    */
   public void save(HostExecutor executor, Map<Owner, List<Step>> more) {
-    if (writes) {
-      executor.runUntilBlocked(
-          Stream.concat(records.keySet().stream(), more.keySet().stream()).distinct().toList(),
-          owner -> save(owner, more.getOrDefault(owner, List.of())));
-    }
+    // A repair records nothing, but must end its log for the undo.
+    executor.runUntilBlocked(
+        Stream.concat(records.keySet().stream().filter(_ -> writes), more.keySet().stream())
+            .distinct()
+            .toList(),
+        owner -> save(owner, more.getOrDefault(owner, List.of())));
   }
 
   public void save(Owner owner, List<Step> more) {

@@ -100,8 +100,8 @@ class RollingRepairTest {
 
     project.repair(2, HOSTS);
 
-    assertLog("down a");
-    assertThat(project.output()).contains("1 failed");
+    assertThat(Files.readAllLines(root.resolve("log"))).as(project.output()).containsOnly("down a");
+    assertThat(project.output()).contains("1 failed").doesNotContain("Run not finished");
   }
 
   @Test
