@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Undeclared units, accounts, members, keys and jobs become tasks. */
-@OnTheLab
+@OnTheLab(withDefaults = true)
 @NewHosts({"node1", "node2"})
 @Tag("gate")
 class AdoptLabTest {

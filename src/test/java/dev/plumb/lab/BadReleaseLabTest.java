@@ -307,7 +307,7 @@ class BadReleaseLabTest {
                 - command: touch /srv/deployed
                 - service: {name: apache2, state: reloaded}
                 """))
-        .contains("works again");
+        .contains("Working again");
   }
 
   @Test

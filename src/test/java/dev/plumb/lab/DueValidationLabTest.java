@@ -24,7 +24,7 @@ class DueValidationLabTest {
   @TempDir Path folder;
 
   private String apply(int status, String tasks) {
-    return LabHosts.apply(folder, HOST, tasks, "--safe").endedWith(status).out();
+    return LabHosts.apply(folder, HOST, tasks, "--safe", "-v").endedWith(status).out();
   }
 
   @Test
@@ -60,7 +60,7 @@ class DueValidationLabTest {
             "- hosts: node1,node2\n  serial: 1\n  tasks:\n"
                 + (JOB.formatted("true") + COMMAND).indent(4));
     try {
-      assertThat(LabHosts.plumb("apply", play.toString(), "--safe").endedWith(3).out())
+      assertThat(LabHosts.plumb("apply", play.toString(), "--safe", "-v").endedWith(3).out())
           .contains("no such user: duke", "Validations: 1 failed, 1 not validated.");
       output(HOST, "test ! -e /etc/cron.d/due");
     } finally {

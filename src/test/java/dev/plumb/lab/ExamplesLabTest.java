@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code examples/module-java} as a project outside this tree: built against the artifacts that
  * this build made, and used on the lab.
  */
-@OnTheLab(hosts = "node0")
+@OnTheLab(withDefaults = true, hosts = "node0")
 class ExamplesLabTest {
 
   private static final Path TARGET = Path.of("target").toAbsolutePath();

@@ -150,7 +150,7 @@ class HealthLabTest {
         .contains(
             "nginx.service on node0 ran before the run, and has rejected a reload",
             "bind() to 127.0.0.1:8392 failed",
-            "nginx.service on node0 went down, and runs again.");
+            "nginx.service on node0 rejected its reload, and has its former settings.");
 
     // The connection keeps a worker of the former configuration.
     output(
@@ -194,7 +194,9 @@ class HealthLabTest {
         .as(out)
         .isEqualTo(isWrong ? "events {}" : text);
     assertThat(out.contains("nginx -t: unknown directive \"typo\"")).as(out).isEqualTo(isWrong);
-    assertThat(out.contains("container shop on node0 went down, and runs again."))
+    assertThat(
+            out.contains(
+                "container shop on node0 rejected its reload, and has its former settings."))
         .as(out)
         .isEqualTo(isWrong);
   }
@@ -224,7 +226,9 @@ class HealthLabTest {
         "- blockinfile: {path: /etc/haproxy/haproxy.cfg, block: \"frontend shop\\n bind :22\"}\n";
 
     assertThat(safely(3, listener + reload))
-        .contains("has rejected a reload", "haproxy.service on node0 went down, and runs again.");
+        .contains(
+            "has rejected a reload",
+            "haproxy.service on node0 rejected its reload, and has its former settings.");
     assertThat(safely(0, reload)).doesNotContain(QUIET);
   }
 
@@ -244,7 +248,9 @@ class HealthLabTest {
     // A safe apply would ask the validator first.
     String out = LabHosts.apply(folder, HOST, tasks, "--undo-on-failure").endedWith(status).out();
 
-    assertThat(out.contains("-main.service on node0 went down, and runs again."))
+    assertThat(
+            out.contains(
+                "-main.service on node0 rejected its reload, and has its former settings."))
         .as(out)
         .isEqualTo(status == 3);
     output(HOST, "sed -i '/^%s$/d' %s".formatted(line, path));
@@ -270,7 +276,9 @@ class HealthLabTest {
     assertThat(
             safely(
                 3, write("/srv/health/settings", "bad") + "- shell: systemctl reload shop || true"))
-        .contains("has rejected a reload", "shop.service on node0 went down, and runs again.");
+        .contains(
+            "has rejected a reload",
+            "shop.service on node0 rejected its reload, and has its former settings.");
     assertThat(output(HOST, "systemctl show -P InvocationID shop")).isEqualTo(process);
   }
 

@@ -61,6 +61,10 @@ final class LabExtension implements BeforeAllCallback, BeforeEachCallback, Execu
 
   @Override
   public void beforeAll(ExtensionContext context) {
+    LabHosts.withDefaults =
+        AnnotationSupport.findAnnotation(context.getTestClass(), OnTheLab.class)
+            .filter(OnTheLab::withDefaults)
+            .isPresent();
     Lab lab = lab(context);
     if (Boolean.getBoolean("plumb.keep")) {
       LabHosts.lab("up", "--release", lab.release).endedWith(0);

@@ -31,6 +31,9 @@ public final class LabHosts {
   /** An undo reads the history in its working directory, which must not have other tests' runs. */
   private static final Path WORKING_DIRECTORY = Path.of("target/projects", NAME);
 
+  /** See {@link OnTheLab#withDefaults}. */
+  static volatile boolean withDefaults;
+
   private LabHosts() {}
 
   /** Each JVM of a run has its own lab. */
@@ -181,7 +184,13 @@ public final class LabHosts {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     boolean needsCheckout =
         words.stream().anyMatch(word -> word.matches("(playbooks|examples|src|bench)/.*"));
-    WORKING_DIRECTORY.toFile().mkdirs();
+    try {
+      Files.writeString(
+          Files.createDirectories(WORKING_DIRECTORY).resolve("plumb.yml"),
+          withDefaults ? "" : "{safe: false, validate: false, keep_undo: 0, settle: 5}");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     int status =
         InProcess.runIn(
             needsCheckout ? Path.of("") : WORKING_DIRECTORY,

@@ -23,4 +23,10 @@ public @interface OnTheLab {
 
   /** As {@link NewHosts#packages}. */
   String[] packages() default {};
+
+  /**
+   * Whether {@link LabHosts#plumb} runs without settings. Otherwise it has only the protections
+   * that a test asks for, so that the test can tell their work from that of a module.
+   */
+  boolean withDefaults() default false;
 }

@@ -43,6 +43,7 @@ class ProtectionsLabTest {
     Files.writeString(
         project.resolve("plumb.yml"),
         settings.replaceAll("(?m)^inventory:.*", "") + "\ninventory: " + LabHosts.inventory());
+
     Files.copy(scaffold.resolve("site/health.yml"), project.resolve("health.yml"));
     Files.writeString(project.resolve("site.yml"), SITE + NOTE);
   }

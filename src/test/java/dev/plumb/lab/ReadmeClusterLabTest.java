@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The README's first command on new hosts, whose inventory sets no protection: what others can
  * reach, the round trips of a check of that cluster, and its repair.
  */
-@OnTheLab
+@OnTheLab(withDefaults = true)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReadmeClusterLabTest {
 

@@ -174,7 +174,7 @@ class SafeApplyLabTest {
   @CsvSource({
     "apply site.yml --safe --prune, 3, 'went down, and runs again.'",
     "prune site.yml --safe --yes, 3, 'went down, and runs again.'",
-    "prune site.yml --yes, 0, Warning: Service went down"
+    "prune site.yml --no-safe --yes, 0, Warning: Service went down"
   })
   void comparesTheServicesOfAPrune(String command, int status, String shown) throws IOException {
     String site =
@@ -208,7 +208,8 @@ class SafeApplyLabTest {
     Files.writeString(project.resolve("site.yml"), SITE.replace("bad", "good"));
     plumb("apply site.yml --keep-undo 1").endedWith(0);
 
-    assertThat(plumb("undo last").endedWith(0).out()).contains("Warning: Service went down");
+    assertThat(plumb("undo last --no-safe").endedWith(0).out())
+        .contains("Warning: Service went down");
   }
 
   @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an apply without settings and options does for a host, also a poor one. */
-@OnTheLab
+@OnTheLab(withDefaults = true)
 @NewHosts(value = "node0", packages = "nginx-light")
 class SafeDefaultsLabTest {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules of ufw that no task declares any more. */
-@OnTheLab(hosts = "node0", packages = "ufw")
+@OnTheLab(withDefaults = true, hosts = "node0", packages = "ufw")
 class UfwPruneLabTest {
 
   private static final String HOST = "node0";

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A host that loses plumb restores its way in by itself. */
-@OnTheLab
+@OnTheLab(withDefaults = true)
 @NewHosts(
     value = "node2",
     packages = {"ifupdown", "nftables"})

@@ -42,10 +42,11 @@ final class StarterProject {
    */
   static NewFiles project(Value schema, boolean withGitignore, Path directory) {
     NewFiles files = role(ROLE, true);
+    files.add("health.yml", schemaHint("") + read("project/health.yml", ROLE));
     files.add(
         "plumb.yml",
         read("project/plumb.yml", ROLE)
-            + "inventory: inventory/hosts.yml\n# What FreeMarker would silently misread is an error.\nstrict_templates: true\n"
+            + "inventory: inventory/hosts.yml\nhealth: health.yml\n# What FreeMarker would silently misread is an error.\nstrict_templates: true\n"
             + projectSetting(directory));
     files.add("inventory/hosts.yml", read("project/inventory/hosts.yml", ROLE));
     files.add("site.yml", schemaHint("") + read("project/site.yml", ROLE));

@@ -393,7 +393,10 @@ public final class HealthCheck implements HostCheck {
         boolean counts =
             !result.ignored() || rules.passedOver.contains(List.of(result.host(), result.place()));
         if (counts) {
-          answers.add(new Answer(key, result, result.problem().isPresent(), Optional.empty()));
+          // The search for sites that no playbook has asked for is no health check of its own.
+          if (result.place().known() || result.problem().isPresent()) {
+            answers.add(new Answer(key, result, result.problem().isPresent(), Optional.empty()));
+          }
           Optional.ofNullable(rules.sites.get(Rules.identity(result)))
               .ifPresent(found -> {
                 sites.add(key, result.host(), found);
