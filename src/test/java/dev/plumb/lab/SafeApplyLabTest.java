@@ -195,7 +195,7 @@ class SafeApplyLabTest {
     Files.writeString(project.resolve("site.yml"), SITE);
 
     String last =
-        plumb("apply site.yml --keep-undo 1").endedWith(0).out().lines().toList().getLast();
+        plumb("apply site.yml --no-safe").endedWith(0).out().lines().toList().getLast();
 
     plumb(last.replaceFirst(".*: plumb ", "")).endedWith(0);
     assertThat(output(HOST, "systemctl is-active till")).isEqualTo("active");
