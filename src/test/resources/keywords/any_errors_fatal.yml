@@ -25,6 +25,4 @@
 # b : ok=0 changed=0 unknown=0 skipped=1 failed=0
 # c : ok=0 changed=0 unknown=0 skipped=1 failed=0
 # Stopped because other hosts failed: b, c
-# To continue with the unfinished hosts only:
-#     --limit @.plumb/retry
 # status 3

@@ -21,6 +21,4 @@
 #
 # Applied in N s: 1 host unreachable.
 # a : ok=0 changed=0 unknown=0 skipped=0 failed=0 unreachable=1
-# To continue with the unfinished hosts only:
-#     --limit @.plumb/retry
 # status 4

@@ -27,6 +27,4 @@
 #
 # Applied in N s: 1 host failed.
 # a : ok=1 changed=1 unknown=0 skipped=0 failed=1
-# To continue with the unfinished hosts only:
-#     --limit @.plumb/retry
 # status 3

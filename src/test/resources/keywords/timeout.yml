@@ -26,6 +26,4 @@
 # Applied in N s: 1 host failed.
 # a : ok=0 changed=0 unknown=0 skipped=0 failed=1
 # a is partly undone. What remains: "command" (command)
-# To continue with the unfinished hosts only:
-#     --limit @.plumb/retry
 # status 3

@@ -8,6 +8,7 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.protect.login.LoginCheck;
 import dev.plumb.protect.login.LoginGuard;
+import dev.plumb.protect.login.LoginProtection;
 import dev.plumb.protect.outage.HostCheck;
 import dev.plumb.protect.outage.JudgedBatch;
 import dev.plumb.protect.outage.OutageCheck;
@@ -83,7 +84,7 @@ record NewLoginCheck(EngineRun run, DueComparisons due) implements HostCheck {
   /** Returns the hosts that accept no new login. */
   private Set<HostRun> logIn(List<HostRun> hosts, JudgedBatch batch) {
     TaskContext context = run.shared().tasks();
-    LoginCheck logins = new LoginCheck(context);
+    LoginCheck logins = run.feature(LoginProtection.class).check();
     if (!run.options().records().safe()) {
       logins.confirm(batch.endsRun() ? hosts : List.of());
       return Set.of();

@@ -188,9 +188,9 @@ class ReleasedBehaviourTest {
         """
         - template: {src: marked.ftl, dest: DIR/marked}
         - debug: {msg: "::notice::done"}
-        - uri: {url: "http://127.0.0.1:1/", method: POST}
+        - block: [uri: {url: "http://127.0.0.1:1/", method: POST}]
           environment: {HTTP_PROXY: "http://127.0.0.1:1", http_proxy: ""}
-          ignore_errors: true
+          rescue: [meta: noop]
         """);
 
     assertThat(project.file("marked")).hasContent("a");

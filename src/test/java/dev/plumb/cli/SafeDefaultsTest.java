@@ -38,7 +38,7 @@ class SafeDefaultsTest extends TeamFixture {
         .isZero();
 
     assertThat(files()).containsExactly("conf");
-    assertThat(plumb(0, "undo --list")).contains("no former state");
+    assertThat(plumb(0, "undo --list -i one,")).contains("no former state");
   }
 
   @ParameterizedTest

@@ -279,6 +279,32 @@ class BadReleaseLabTest {
   }
 
   @Test
+  @NewHosts(value = "node0", packages = "nginx-light")
+  void undoesALostRouteAndAShownSourceButNoMoveToAnotherPath() throws IOException {
+    output(
+        "node0",
+        """
+        set -e; printf / >/srv/route; mkdir /srv/www; echo shop >/srv/www/index.html; echo '<?php 1;' >/srv/www/index.php
+        printf '%s\\n' 'from http.server import *' 'class Page(BaseHTTPRequestHandler):' \\
+          '  def do_GET(self): self.send_response(200 if self.path == open("/srv/route").read() else 404); self.end_headers()' \\
+          'HTTPServer(("", 82), Page).serve_forever()' >/srv/shop.py
+        systemd-run -q -u shop python3 /srv/shop.py; until curl -s 127.0.0.1:82; do sleep 0.1; done
+        echo 'server { listen 81; location / { proxy_pass http://127.0.0.1:82; } }' >/etc/nginx/conf.d/shop.conf
+        echo 'server { listen 83; root /srv/www; }' >/etc/nginx/conf.d/files.conf; systemctl restart nginx
+        """);
+    String move = "- copy: {dest: /srv/route, content: /shop/}\n";
+    String edit =
+        "- {replace: {path: /etc/nginx/conf.d/%s.conf, regexp: '%s', replace: '%s'}, notify: reload}\n";
+
+    assertThat(apply(3, "node0", move))
+        .contains("with 404. If the playbook means that", "works again");
+    assertThat(apply(3, "node0", edit.formatted("files", "www;", "www; index index.php;")))
+        .contains("shows the source of its PHP", "works again");
+    assertThat(apply(0, "node0", move + edit.formatted("shop", "81;", "81; gzip on;")))
+        .contains("Site may not work");
+  }
+
+  @Test
   @NewHosts(value = "node0", packages = "apache2")
   void asksEachVirtualHostOfApache() throws IOException {
     output(

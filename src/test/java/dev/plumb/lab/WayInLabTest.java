@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host that loses plumb restores its way in by itself. */
 @OnTheLab(withDefaults = true)
@@ -126,30 +127,36 @@ class WayInLabTest {
     output("node2", "test -e /etc/ssh/sshd_config.d/00.conf && ! ls /run/plumb-way-in*");
   }
 
-  @Test
-  void keepsAnAddressThatThePlaybookNames() throws IOException {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "- set_fact: {ansible_host: NEXT}\n- wait_for_connection: {delay: 3}\n- command: 'true'",
+        "- {wait_for: {host: NEXT, port: 22}, delegate_to: localhost}",
+        "- pause: {seconds: 9}\n- add_host: {name: moved, ansible_host: NEXT}"
+      })
+  void keepsAnAddressThatThePlaybookNames(String tasks) throws IOException {
     String former = LabHosts.address("node2");
     String next = former.replaceFirst("\\d+$", "99");
     Path known = LabHosts.directory().resolve("known_hosts");
-    Files.writeString(
-        known, Files.readString(known) + Files.readString(known).replace(former, next));
+    String keys = Files.readString(known);
+    Files.writeString(known, keys + keys.replace(former, next));
     String move =
         """
-        - replace: {path: %s, regexp: '%s/', replace: %s/}
-        - {shell: sleep 1; systemctl restart systemd-networkd, async: 60, poll: 0}
-        - set_fact: {ansible_host: %3$s}
-        - wait_for_connection: {delay: 3}
-        """;
+        - replace: {path: %s, regexp: '%s/', replace: NEXT/}
+        - {shell: sleep 1; ip address flush dev host0; systemctl restart systemd-networkd, async: 60, poll: 0}
+        """
+            .formatted(NETWORK, former);
+
+    assertThat(
+            LabHosts.apply(project, "node2", (move + tasks).replace("NEXT", next))
+                .endedWith(0)
+                .out())
+        .containsOnlyOnce("Warning")
+        .contains("ansible_host: " + next);
 
     LabHosts.apply(
-            project,
-            "node2",
-            move.formatted(NETWORK, former, next)
-                + "- command: sleep 2\n"
-                + move.formatted(NETWORK, next, former))
+            project, "node2", "- shell: '! ls /run/plumb-way-in*'", "-e", "ansible_host=" + next)
         .endedWith(0);
-
-    output("node2", "! ls /run/plumb-way-in*");
   }
 
   private static boolean answers() {

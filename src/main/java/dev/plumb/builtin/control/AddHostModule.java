@@ -4,6 +4,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.NamesLogin;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -34,7 +35,17 @@ public final class AddHostModule implements ControlModule<AddHostModule.Spec> {
               doc = "The variables of the host.",
               example = "{ansible_host: 192.168.199.111}",
               rest = true)
-          Value.Entries vars) {
+          Value.Entries vars)
+      implements NamesLogin {
+
+    @Override
+    public Optional<String> addressOf(int port) {
+      return Optional.of(
+          vars.get("ansible_host")
+              .or(() -> vars.get("ansible_ssh_host"))
+              .map(Value::toString)
+              .orElse(name.value()));
+    }
 
     Spec {
       groups = Names.ofGroups(groups);

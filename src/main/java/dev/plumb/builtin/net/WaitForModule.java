@@ -9,8 +9,8 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.AsksServers;
-import dev.plumb.module.internal.AwaitedPort;
 import dev.plumb.module.internal.ChangesNothing;
+import dev.plumb.module.internal.NamesLogin;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -100,11 +100,13 @@ public final class WaitForModule
           List<ConnectionState> activeConnectionStates,
       @Arg(doc = "For drained: hosts whose IPv4 connections do not count.", example = "[192.0.2.5]")
           List<String> excludeHosts)
-      implements AsksServers, AwaitedPort {
+      implements AsksServers, NamesLogin {
 
     @Override
     public Optional<String> addressOf(int wanted) {
-      return port.filter(own -> own == wanted && state == Awaited.STARTED).map(_ -> host);
+      return port.filter(own ->
+              own == wanted && state == Awaited.STARTED && !host.matches("localhost|127\\..*"))
+          .map(_ -> host);
     }
 
     Spec {

@@ -52,6 +52,8 @@ public final class HostSessions {
   private final Map<HostName, Object> delegationLocks = new ConcurrentHashMap<>();
   private final Map<Target, SharedConnection> connections = new ConcurrentHashMap<>();
 
+  private final Map<Target, Target> moved = new ConcurrentHashMap<>();
+
   public HostSessions(
       RunVars vars,
       ConnectionVars connectionVars,
@@ -130,10 +132,17 @@ public final class HostSessions {
 
   /** Runs a step over a login of its own. It is lost if there is none. */
   public Exec runBeside(Target target, RunAs as, Step step, TransportObserver observer) {
-    try (RemoteHost remote = connector.to(target)) {
+    try (RemoteHost remote = connector.to(moved.getOrDefault(target, target))) {
       remote.observe(observer);
       return runner.reconnect(remote, new Request(as, List.of(step), List.of())).steps().getFirst();
     }
+  }
+
+  /** Sends all that is still meant for a login to the address to which its host has moved. */
+  public void redirect(Target former, Target next) {
+    moved.put(former, next);
+    Optional.ofNullable(connections.get(former))
+        .ifPresent(each -> each.replace(connector.to(next)));
   }
 
   public boolean isInterrupted() {

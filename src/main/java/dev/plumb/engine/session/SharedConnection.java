@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedConnection {
 
-  private final RemoteHost host;
+  private volatile RemoteHost host;
   private volatile @Nullable Use current;
 
   SharedConnection(RemoteHost host) {
@@ -27,6 +27,17 @@ final class SharedConnection {
   /** Returns the connection for one run, whose end leaves it open. */
   RemoteHost use() {
     return new Use();
+  }
+
+  /** Lets all its users continue over another connection. */
+  synchronized void replace(RemoteHost other) {
+    Use last = current;
+    if (last != null) {
+      last.earlier = last.roundTrips();
+    }
+    current = null;
+    host.abort();
+    host = other;
   }
 
   void close() {

@@ -26,12 +26,14 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
   private static final String GONE = "gone";
   private static final String DEAF = "deaf";
 
-  /** Why a server has given a status by itself. */
+  /** What a page shows about the cause of its status. */
   public enum Cause {
     UNKNOWN(""),
     LOOP(", a redirect to the same address"),
     POSSIBLE_LOOP(", a redirect to the same address, which is a loop unless a proxy is in front"),
     NO_PAGE(""),
+    NO_ROUTE(""),
+    SOURCE(", and shows the source of its PHP"),
     NO_SERVER(", because no server is available");
 
     private final String words;
@@ -79,11 +81,14 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
     }
 
     public boolean works() {
-      return answer.matches("[1-4]..") && cause != Cause.LOOP;
+      return answer.matches("[1-4]..") && cause != Cause.LOOP && cause != Cause.SOURCE;
     }
 
     public boolean isBroken() {
-      return answer.equals("500") || cause == Cause.LOOP || mayBeStarting();
+      return answer.equals("500")
+          || cause == Cause.LOOP
+          || cause == Cause.SOURCE
+          || mayBeStarting();
     }
 
     /** Returns whether it is broken in the way of an application that still loads. */
@@ -138,6 +143,13 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
         && before.find(site).filter(each -> each.answer.startsWith("2")).isPresent()
         && !setupOf(site).isEmpty()
         && setupOf(site).equals(before.setupOf(site));
+  }
+
+  /** Returns whether a site served its first page before, and its application now has none. */
+  public boolean hasLostRoute(Site site, WebAnswers before) {
+    return site.cause == Cause.NO_ROUTE
+        && site.path.equals("/")
+        && before.find(site).filter(each -> each.answer.startsWith("2")).isPresent();
   }
 
   /** Returns the directories from which nginx serves files. */

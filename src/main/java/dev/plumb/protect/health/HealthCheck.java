@@ -342,7 +342,16 @@ public final class HealthCheck implements HostCheck {
                 result
                     .problem()
                     .map(why -> "\n" + why.summary() + ": " + why.detail())
-                    .or(() -> answer.site().map(site -> "\n" + site.describe() + "."))
+                    .or(() ->
+                        answer
+                            .site()
+                            .map(site ->
+                                "\n"
+                                    + site.describe()
+                                    + "."
+                                    + (site.answer().startsWith("4")
+                                        ? " If the playbook means that, apply it once with --no-safe."
+                                        : "")))
                     .orElse("")));
   }
 

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  */
 final class SiteChanges {
 
+  private static final String WEB_SETTINGS =
+      ".*/(nginx|apache2|httpd|haproxy|caddy|lighttpd)[/.].*";
+
   private final EngineRun run;
 
   /** Both are by the key of the task that has found the sites. */
@@ -64,6 +67,10 @@ final class SiteChanges {
     if (site.mayBeStarting() && isOnlyStopped(host, site)) {
       return false;
     }
+    if (now.hasLostRoute(site, first(task, now))) {
+      // An application that moves to another path takes its web server along.
+      return allMachines().noneMatch(each -> each.hasChanged(WEB_SETTINGS));
+    }
     if (site.isBroken() || !now.hasLost(site, first(task, now))) {
       return site.isBroken();
     }
@@ -83,8 +90,11 @@ final class SiteChanges {
   }
 
   private boolean hasStop() {
-    return machines(EngineRun.names(List.copyOf(run.shared().hosts().all()))).stream()
-        .anyMatch(each -> !each.namesOfStopped().isEmpty());
+    return allMachines().anyMatch(each -> !each.namesOfStopped().isEmpty());
+  }
+
+  private Stream<ChangedMachine> allMachines() {
+    return machines(EngineRun.names(List.copyOf(run.shared().hosts().all()))).stream();
   }
 
   private boolean isMisrouted(HostName balancer) {

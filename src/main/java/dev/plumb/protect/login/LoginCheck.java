@@ -23,8 +23,12 @@ public final class LoginCheck {
 
   private final TaskContext context;
 
-  public LoginCheck(TaskContext context) {
+  /** The addresses at which tasks have awaited sshd, or added a host. */
+  private final Collection<String> named;
+
+  LoginCheck(TaskContext context, Collection<String> named) {
     this.context = context;
+    this.named = named;
   }
 
   /** Reports a second result for a task after which plumb can no longer log in to its host. */
@@ -83,6 +87,7 @@ public final class LoginCheck {
                     needsConfirmation(host) || isDue(host) || LoginGuard.of(host).wayIn.isArmed())
                 .toList(),
             host -> {
+              follow(host, play);
               logIn(host, play).ifPresent(attempts -> lost.put(host, attempts));
               boolean _ = endWatch(host, LoginGuard.of(host), play, !host.isUnreachable());
             });
@@ -102,7 +107,7 @@ public final class LoginCheck {
             .declaredLogin(host.name(), play)
             .filter(_ -> login.equals(LoginGuard.of(host)));
     if (isReached) {
-      watch.confirm(context.sessions(), declared);
+      watch.confirm();
     } else if (!login.newLogin().mayShutDown() && !context.interruption().isAborted()) {
       watch.await(
           context,
@@ -115,6 +120,18 @@ public final class LoginCheck {
     restoration.ifPresent(why ->
         new OwnTask("login", play, why.place(), context).end(List.of(host), Outcome.failed(why)));
     return restoration.isPresent();
+  }
+
+  /** Looks for a host at the addresses that the playbook has named. */
+  void follow(HostRun host, Play play) {
+    WayInWatch watch = LoginGuard.of(host).wayIn;
+    if (watch.isArmed()) {
+      context
+          .sessions()
+          .declaredLogin(host.name(), play)
+          .ifPresent(next -> watch.follow(context, next.address()));
+      watch.followIfGone(context, named);
+    }
   }
 
   /** An interruption must not close the last connection unnoticed. */

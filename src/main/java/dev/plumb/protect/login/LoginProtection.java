@@ -15,14 +15,17 @@ import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.Proposal;
 import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.engine.task.Turn;
-import dev.plumb.module.internal.AwaitedPort;
+import dev.plumb.module.internal.NamesLogin;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.remote.Step;
+import dev.plumb.remote.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
 
 /** Saves what the login to a machine depends on before a call changes it. */
@@ -34,11 +37,16 @@ public final class LoginProtection implements Feature {
   /** Of the machines that are no host of the run. */
   private final Map<Machine, LoginGuard> others = new ConcurrentHashMap<>();
 
+  private final Set<String> named = new CopyOnWriteArraySet<>();
   private volatile Optional<Play> lastPlay = Optional.empty();
 
   public LoginProtection(EngineRun run) {
     this.run = run;
     this.sessions = run.shared().tasks().sessions();
+  }
+
+  public LoginCheck check() {
+    return new LoginCheck(run.shared().tasks(), named);
   }
 
   @Override
@@ -57,20 +65,21 @@ public final class LoginProtection implements Feature {
 
   @Override
   public boolean needsConnection(HostRun host, Play play) {
+    check().follow(host, play);
     LoginGuard login = LoginGuard.of(host);
     boolean isLost =
         run.shared().tasks().mode().isSafe()
             && login.newLogin().isLost(sessions, host.session(), play);
     if (!isLost) {
       // The host may get no new connection for a long time.
-      login.wayIn.confirm(sessions, sessions.declaredLogin(host.name(), play));
+      login.wayIn.confirm();
     }
     return isLost;
   }
 
   @Override
   public void close() {
-    LoginCheck logins = new LoginCheck(run.shared().tasks());
+    LoginCheck logins = check();
     logins.confirm(run.shared().hosts().all());
     logins.confirmDelegates(run.shared().hosts().all());
     lastPlay.ifPresent(play ->
@@ -176,15 +185,16 @@ public final class LoginProtection implements Feature {
     if (outcome.status() == Status.UNREACHABLE) {
       login.wayIn.reconnects();
     }
-    // A playbook that waits for sshd at another address means that address.
-    if (outcome.status() == Status.OK
-        && item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-        && call.delegate().isPresent()
-        && call.spec() instanceof AwaitedPort awaited) {
-      awaited
-          .addressOf(on.host().session().target().flatMap(each -> each.login().port()).orElse(22))
-          .filter(address -> login.wayIn.confirmAt(sessions, address))
-          .ifPresent(_ -> login.newLogin().settle(Optional.empty()));
+    if (outcome.failed() || !(item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call))) {
+      return;
+    }
+    Optional<Target> own = on.host().session().target();
+    if (call.spec() instanceof NamesLogin spec) {
+      spec.addressOf(own.flatMap(each -> each.login().port()).orElse(22))
+          .filter(named::add)
+          .ifPresent(address -> login.wayIn.followIfGone(on.context(), List.of(address)));
+    } else if (call.module().name().equals("wait_for_connection")) {
+      own.ifPresent(target -> login.wayIn.follow(on.context(), target.address()));
     }
   }
 }

@@ -24,10 +24,12 @@ import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.remote.ssh.LoginRejection;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.UserName;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,10 +51,11 @@ final class WayInWatch {
   /** What the host needs to notice the silence, and to load its settings. */
   private static final Duration MARGIN = Duration.ofSeconds(60);
 
+  private static final int MAX_ADDRESSES = 10;
   private static final RunAs ROOT = RunAs.user(new UserName("root"));
   private static final ShellScript ARM = ShellScript.of(WayInWatch.class, "way-in-arm.sh");
   private static final ShellScript WATCH = ShellScript.of(WayInWatch.class, "way-in-watch.sh");
-  private static final ShellScript END = ShellScript.of(WayInWatch.class, "way-in-end.sh");
+  private static final ShellScript END = ShellScript.of(WayInWatch.class, "way-in-disarm.sh");
 
   /**
    * @param task the last one that may have cut the way
@@ -118,6 +121,7 @@ final class WayInWatch {
                   : each);
       return Optional.empty();
     }
+    boolean _ = follow(turn.context(), turn.session().target().orElseThrow().address());
     Duration patience = mayMove(playbooks) ? LONG_PATIENCE : PATIENCE;
     Command arm = ARM.command(name, "" + patience.toSeconds()).withInput(Bytes.utf8(WATCH.text()));
     if (!(turn.session()
@@ -170,17 +174,7 @@ final class WayInWatch {
   }
 
   /** Disarms the timer after a login that has worked, unless the last one has failed. */
-  synchronized void confirm(HostSessions sessions, Optional<Target> declared) {
-    if (declared
-        .filter(next -> armed.filter(own -> !own.address().equals(next.address())).isPresent())
-        .isPresent()) {
-      // The open connection may lead to an address that is gone.
-      boolean _ = confirmBy(sessions, new PossibleLogin(declared.get(), ROOT));
-    }
-    confirm();
-  }
-
-  private void confirm() {
+  synchronized void confirm() {
     try {
       armed
           .filter(_ -> !isLost)
@@ -194,29 +188,59 @@ final class WayInWatch {
   }
 
   private boolean confirmBy(HostSessions sessions, PossibleLogin login) {
-    return armed.isPresent() && ends(endBy(sessions, login));
+    return armed.isPresent()
+        && ends(sessions.runBeside(login.target(), login.as(), end(), TransportObserver.NONE));
   }
 
-  private Exec endBy(HostSessions sessions, PossibleLogin login) {
-    return sessions.runBeside(login.target(), login.as(), end(), TransportObserver.NONE);
+  /**
+   * Disarms the timer, and lets the run continue there, if the host has moved to an address that
+   * the playbook names. Another machine lacks the host key and the watch.
+   */
+  synchronized boolean follow(TaskContext context, String address) {
+    if (armed.filter(own -> !own.address().equals(address)).isEmpty()) {
+      return false;
+    }
+    PossibleLogin former = armed.orElseThrow().login();
+    PossibleLogin next = former.at(address);
+    Exec end =
+        context
+            .sessions()
+            .runBeside(
+                next.target(),
+                next.as(),
+                new Step.Run(END.command(name, "moved")),
+                TransportObserver.NONE);
+    if (!end.exitedWithZero() || !ends(end)) {
+      return false;
+    }
+    context.sessions().redirect(former.target(), next.target());
+    context
+        .events()
+        .warn(
+            Diagnostic.warning(
+                "Login has changed",
+                Place.NONE,
+                "This run has moved %s. For the next run, set in the inventory:\n    ansible_host: %s"
+                    .formatted(former.target().host(), address)));
+    return true;
   }
 
-  /** Disarms the timer if the host has moved to an address that the playbook names. */
-  synchronized boolean confirmAt(HostSessions sessions, String address) {
-    return armed
-        .map(Armed::login)
-        .filter(login -> !login.target().address().equals(address))
-        .map(login -> endBy(sessions, login.at(address)))
-        // Another machine lacks the watch.
-        .filter(end -> end.exitedWithZero() && ends(end))
-        .isPresent();
+  /** Does the same for the first of some addresses, unless the former one still answers. */
+  synchronized void followIfGone(TaskContext context, Collection<String> addresses) {
+    if (!addresses.isEmpty()
+        && armed
+            .map(Armed::login)
+            .flatMap(
+                own -> context.sessions().tryLogin(own.target(), own.as(), TransportObserver.NONE))
+            .filter(LoginRejection::isOfNetwork)
+            .isPresent()) {
+      boolean _ =
+          addresses.stream().limit(MAX_ADDRESSES).anyMatch(address -> follow(context, address));
+    }
   }
 
   private Step end() {
-    return new Step.Run(
-        Command.shell(
-            "# stop watching the way in\n" + END + "[ -r \"$1/watch\" ] && end_watch \"$1\"",
-            "/run/plumb-way-in." + name));
+    return new Step.Run(END.command(name));
   }
 
   private boolean ends(Exec end) {
@@ -271,9 +295,7 @@ final class WayInWatch {
     if (others.stream()
             .distinct()
             .filter(next -> !next.equals(own.login().target()))
-            .anyMatch(next ->
-                confirmAt(sessions, next.address())
-                    || confirmBy(sessions, new PossibleLogin(next, ROOT)))
+            .anyMatch(next -> confirmBy(sessions, new PossibleLogin(next, ROOT)))
         || confirmBy(sessions, own.login())) {
       return;
     }

@@ -13,9 +13,9 @@ done 2>/dev/null
 read -r _ <"/proc/$sshd/io" 2>/dev/null || { echo 'It does not show what sshd receives.' >&2; exit 1; }
 umask 077
 watch=/run/plumb-way-in.$1
-mkdir "$watch.new" && cd "$watch.new" && cat >watch && echo "$server $port" >endpoint || { rm -rf "$watch.new"; exit 1; }
+mkdir "$watch.new" && cd "$watch.new" && cat >watch && echo "$server $port $sshd" >endpoint || { rm -rf "$watch.new"; exit 1; }
 # A login shows nothing about files that no handler has loaded yet.
-if read -r former 2>/dev/null <"$watch/endpoint" && [ "$former" = "$server $port" ] && [ ! -e "$watch/decided" ]; then
+if read -r former 2>/dev/null <"$watch/endpoint" && [ "${former% *}" = "$server $port" ] && [ ! -e "$watch/decided" ]; then
   cp -a "$watch/files" files
 else
   present=
