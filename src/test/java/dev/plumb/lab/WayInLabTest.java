@@ -154,9 +154,16 @@ class WayInLabTest {
         .containsOnlyOnce("Warning")
         .contains("ansible_host: " + next);
 
-    LabHosts.apply(
-            project, "node2", "- shell: '! ls /run/plumb-way-in*'", "-e", "ansible_host=" + next)
-        .endedWith(0);
+    assertThat(
+            LabHosts.apply(
+                    project,
+                    "node2",
+                    "- {shell: '! ls /run/plumb-way-in*', changed_when: false}\n- command: 'true'",
+                    "-e",
+                    "ansible_host=" + next)
+                .endedWith(0)
+                .out())
+        .doesNotContain("Warning");
   }
 
   private static boolean answers() {

@@ -92,6 +92,15 @@ final class StepRunner {
 
   /** Runs a request with any steps, up to the first that fails. */
   Reply run(RemoteHost remote, Request request) {
+    if (request.steps().size() == 1
+        && request.steps().getFirst()
+            instanceof Step.Await(Command condition, Duration timeout, _, Duration delay)
+        && condition.words().equals(List.of("true"))
+        && delay.compareTo(timeout) <= 0) {
+      // A mere pause needs no host, which may be changing its address meanwhile.
+      pause(delay);
+      return new Reply(List.of(Exec.Exited.of(0, "", "")), List.of());
+    }
     List<Exec> done = new ArrayList<>();
     List<Step> batch = new ArrayList<>();
     for (int i = 0; i < request.steps().size(); i++) {
