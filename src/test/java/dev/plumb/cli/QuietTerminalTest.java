@@ -269,7 +269,7 @@ class QuietTerminalTest {
     atTerminal("apply");
     assertThat(output).contains("2 hosts failed").doesNotContain("--limit");
     inPipe("apply");
-    assertThat(output).contains("--limit @.plumb/retry");
+    assertThat(output).doesNotContain("--limit @.plumb/retry");
 
     play("all", "- {fail: {msg: broken}, when: \"inventory_hostname == 'app2'\"}");
     atTerminal("apply");

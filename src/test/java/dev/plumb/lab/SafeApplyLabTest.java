@@ -194,8 +194,7 @@ class SafeApplyLabTest {
   void namesTheUndoOfAnOutageWithoutSafe() throws IOException {
     Files.writeString(project.resolve("site.yml"), SITE);
 
-    String last =
-        plumb("apply site.yml --no-safe").endedWith(0).out().lines().toList().getLast();
+    String last = plumb("apply site.yml --no-safe").endedWith(0).out().lines().toList().getLast();
 
     plumb(last.replaceFirst(".*: plumb ", "")).endedWith(0);
     assertThat(output(HOST, "systemctl is-active till")).isEqualTo("active");

@@ -66,9 +66,9 @@ class SafeDefaultsLabTest {
   @Test
   void worksWithoutRoot() {
     output("node0", USER + "systemctl start nginx");
-    String tasks = "- copy: {dest: /home/ops/conf, content: %s}\n- command: 'true'";
+    String tasks = "- copy: {dest: /home/ops/conf, content: a}\n- command: 'true'";
 
-    assertThat(apply(0, tasks.formatted("a"), "-e", "ansible_user=ops")).doesNotContain("Warning");
+    assertThat(apply(0, tasks, "-e", "ansible_user=ops")).doesNotContain("Warning");
   }
 
   @Test

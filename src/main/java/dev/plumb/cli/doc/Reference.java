@@ -156,7 +156,7 @@ public final class Reference {
         new Section(
             "Settings",
             "plumb.yml is a mapping of these settings. It is in the working directory, or else the"
- + " nearest one above the playbook holds, with paths relative to it. An option on the"
+                + " nearest one above the playbook holds, with paths relative to it. An option on the"
                 + " command line overrides its setting. Use a list for an option that can be"
                 + " repeated, and true for one without a value.",
             ProjectSettings.names().stream().map(this::setting).toList()));
