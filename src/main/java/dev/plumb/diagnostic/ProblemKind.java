@@ -31,6 +31,7 @@ public enum ProblemKind {
   UNCHECKED_HOST_KEYS("Host keys are not checked"),
   /** A safe apply that would revert the work of a newer commit. */
   CHECKOUT_BEHIND("Checkout is behind"),
+  FACTS_MISSING("Facts of another host are missing"),
   /** Plugins of Ansible that plumb never runs. */
   PLUGINS_NOT_RUN("Plugins of Ansible not run"),
   /** A default of FreeMarker that takes a comparison or a logical operator. */

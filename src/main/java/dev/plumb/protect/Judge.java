@@ -146,6 +146,8 @@ public final class Judge implements Feature {
     undo.endLogsBy(failures::end);
     if (options.has(RecordOptions.Safeguard.NEWER_WORK)) {
       context.applied().refuseNewerWork();
+    } else if (options.safe()) {
+      context.applied().allowOlder();
     }
     if (options.safe()) {
       run.feature(ServiceWatch.class).dead().start();

@@ -1,9 +1,12 @@
 package dev.plumb.protect;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.Feature;
+import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.task.HostRun;
@@ -68,6 +71,28 @@ public final class OtherFacts implements Feature {
       } catch (BadInputException _) {
         // As an unreachable host, one with an invalid connection has no facts for others.
       }
+    }
+  }
+
+  /** A template may pass over a host without facts, and so drop a backend. */
+  @Override
+  public synchronized void afterPlays(List<PlayRun> ended) {
+    List<String> silent =
+        offered.stream()
+            .filter(host -> run.vars().host(host).withholdsFacts())
+            .map(HostName::value)
+            .sorted()
+            .toList();
+    if (!silent.isEmpty()) {
+      run.shared()
+          .tasks()
+          .events()
+          .warn(
+              Diagnostic.warning(
+                  ProblemKind.FACTS_MISSING.summary(),
+                  Place.NONE,
+                  "A task reads facts of %s, which is outside --limit and does not answer. Make it reachable, or take it out of the inventory. To go on without its facts, add:\n    --no-safe"
+                      .formatted(String.join(", ", silent))));
     }
   }
 

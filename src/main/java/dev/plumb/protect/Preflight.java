@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The silent check before a safe apply. Only a validator's rejection and an outdated checkout stop
- * a host: any other failure may be one that the apply repairs.
+ * The silent check before a safe apply. Only a validator's rejection, an outdated checkout and
+ * missing facts stop a host: any other failure may be one that the apply repairs.
  */
 public final class Preflight implements Feature {
 
@@ -95,13 +95,25 @@ public final class Preflight implements Feature {
   private static boolean admit(Stage check, PlayContext shared, Play first) {
     EventPublisher events = shared.tasks().events();
     List<TaskResult> rejections = check.failures().stream().filter(Preflight::isRejection).toList();
-    List<Diagnostic> newerWork =
-        check.warnings().stream().filter(ProblemKind.CHECKOUT_BEHIND::matches).toList();
-    if (!newerWork.isEmpty()) {
+    Diagnostic obstacle =
+        check.warnings().stream()
+            .filter(each ->
+                ProblemKind.CHECKOUT_BEHIND.matches(each)
+                    || ProblemKind.FACTS_MISSING.matches(each))
+            .findFirst()
+            .orElse(null);
+    if (obstacle != null) {
       List<HostRun> all = List.copyOf(shared.hosts().all());
       events.publish(new Event.PlayStarted(first.name(), first.place(), EngineRun.names(all)));
-      new OwnTask("checkout", first, Place.NONE, shared.tasks())
-          .end(all, Outcome.refused(newerWork.getFirst()));
+      new OwnTask(
+              ProblemKind.FACTS_MISSING.matches(obstacle) ? "facts" : "checkout",
+              first,
+              Place.NONE,
+              shared.tasks())
+          .end(
+              all,
+              Outcome.refused(
+                  Diagnostic.error(obstacle.summary(), obstacle.place(), obstacle.detail())));
       return false;
     }
 

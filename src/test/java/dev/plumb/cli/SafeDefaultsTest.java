@@ -104,6 +104,20 @@ class SafeDefaultsTest extends TeamFixture {
   }
 
   @Test
+  void stopsIfSuchAHostDoesNotAnswer() {
+    at.write("hosts", "one\ntwo ansible_connection=ssh ansible_host=127.0.0.1 ansible_port=1\n");
+    declare(
+        "first", "{copy: {dest: ~conf, content: \"${hostvars.two.ansible_system!'dropped'}\"}}");
+
+    assertThat(plumb(6, "apply site.yml --limit one"))
+        .contains("facts of two, which is outside --limit");
+    assertThat(files()).isEmpty();
+
+    declare("{copy: {dest: ~conf, content: '${hostvars.two.ansible_host}'}}");
+    plumb(0, "apply site.yml --limit one");
+  }
+
+  @Test
   void printsNoWholeFileAndNoDigestBesideADiffInAPipe() {
     at.write("plumb.yml", "diff: true\ninventory: " + at.path("hosts") + "\n");
     assertThat(apply("{copy: {dest: ~conf, content: \"first\\nold\\n\"}}")).doesNotContain("first");
@@ -111,5 +125,8 @@ class SafeDefaultsTest extends TeamFixture {
     assertThat(apply("{copy: {dest: ~conf, content: \"first\\nnew\\n\"}}"))
         .contains("+new")
         .doesNotContain("sha256", "Validations");
+    at.write("plumb.yml", "inventory: " + at.path("hosts") + "\n");
+    assertThat(apply("{copy: {dest: ~conf, content: last}}", "{command: 'true'}"))
+        .doesNotContain("sha256", "not run");
   }
 }

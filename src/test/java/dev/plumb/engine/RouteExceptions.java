@@ -93,7 +93,7 @@ public final class RouteExceptions {
           "Validations", "validators",
           "Postponement", "postponement",
           "Repair", "a repair's limit to drift",
-          "Login without --safe", "protection against lockout without `--safe`");
+          "Login without --safe", "protection against lockout with `--no-safe`");
 
   private RouteExceptions() {}
 

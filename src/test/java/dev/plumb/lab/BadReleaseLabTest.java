@@ -302,6 +302,11 @@ class BadReleaseLabTest {
         .contains("shows the source of its PHP", "works again");
     assertThat(apply(0, "node0", move + edit.formatted("shop", "81;", "81; gzip on;")))
         .contains("Site may not work");
+    apply(
+        0,
+        "node0",
+        "- service: {name: shop, state: stopped}\n"
+            + edit.formatted("files", "83;", "83; gzip on;"));
   }
 
   @Test

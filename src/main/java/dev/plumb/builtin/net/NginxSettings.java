@@ -107,7 +107,12 @@ final class NginxSettings {
             .filter(each -> each.name().matches("root|alias") && each.arguments().size() == 1)
             .map(each -> "root=" + each.arguments().getFirst())
             .collect(Collectors.toSet());
-    return new ServerSettings(sites, others, roots, missing);
+    Stream<String> routes =
+        top.below()
+            .filter(each -> PASSES.contains(each.name()) || each.name().equals("upstream"))
+            .map(each -> "route=" + each.hashCode());
+    return new ServerSettings(
+        sites, others, Stream.concat(roots.stream(), routes).collect(Collectors.toSet()), missing);
   }
 
   private static int weight(NginxDirective server) {

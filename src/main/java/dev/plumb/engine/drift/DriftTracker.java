@@ -83,6 +83,7 @@ public final class DriftTracker {
   private final Set<Object> warned = ConcurrentHashMap.newKeySet();
   private @Nullable LastApplied author;
   private volatile boolean refusesNewerWork;
+  private volatile boolean goesBack;
 
   /** By identity: hosts have equal changes for different reasons. */
   private final Map<Change, Label> labels = Collections.synchronizedMap(new IdentityHashMap<>());
@@ -139,6 +140,11 @@ public final class DriftTracker {
   /** Makes it an error to revert what a newer commit has applied. A check only publishes it. */
   public void refuseNewerWork() {
     refusesNewerWork = true;
+  }
+
+  /** Notes that the user knows the checkout to be older. */
+  public void allowOlder() {
+    goesBack = true;
   }
 
   /** Lets the run read the records together with its first probes. */
@@ -360,7 +366,7 @@ public final class DriftTracker {
               throw new BadInputException(behind(by));
             }
             warn.accept(behind(by));
-          } else if (warned.add(by.commit())) {
+          } else if (!goesBack && warned.add(by.commit())) {
             lackedCommit(by).ifPresent(warn);
           }
         });

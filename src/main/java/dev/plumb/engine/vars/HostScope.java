@@ -539,6 +539,7 @@ public final class HostScope implements Scope {
     if (other.get().awaitsFacts()) {
       run.gatherFactsOfOther(other.get(), play);
     }
+    member.ifPresent(_ -> other.get().noteAskedByOther());
     // The facts may have been gathered after the mapping was made.
     return run.varsOf(other.get(), notYetSet);
   }

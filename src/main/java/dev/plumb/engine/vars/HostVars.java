@@ -39,6 +39,7 @@ public final class HostVars {
   private volatile boolean factsGathered;
   private volatile Optional<String> loginUser = Optional.empty();
   private volatile boolean factsDue;
+  private volatile boolean isAskedByOther;
   private volatile boolean factsUsed;
   private volatile boolean factsExpired;
   private volatile boolean changedSinceFacts;
@@ -245,6 +246,15 @@ public final class HostVars {
   /** Returns whether the host has facts that are still to be gathered. */
   public boolean awaitsFacts() {
     return factsDue && !factsGathered;
+  }
+
+  void noteAskedByOther() {
+    isAskedByOther = true;
+  }
+
+  /** Returns whether a task of another host has named one of its facts, and it has none. */
+  public boolean withholdsFacts() {
+    return isAskedByOther && !factsGathered;
   }
 
   boolean factsGathered() {

@@ -80,8 +80,15 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
           + (path.equals("/") ? "" : ", " + path);
     }
 
+    /** Another path than the first page may be a long poll. */
+    private boolean mayBeWaiting() {
+      return answer.equals(TIMEOUT) && !path.equals("/");
+    }
+
     public boolean works() {
-      return answer.matches("[1-4]..") && cause != Cause.LOOP && cause != Cause.SOURCE;
+      return (answer.matches("[1-4]..") || mayBeWaiting())
+          && cause != Cause.LOOP
+          && cause != Cause.SOURCE;
     }
 
     public boolean isBroken() {
@@ -93,7 +100,7 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
 
     /** Returns whether it is broken in the way of an application that still loads. */
     public boolean mayBeStarting() {
-      return Set.of("502", "504", TIMEOUT, DEAF).contains(answer)
+      return (Set.of("502", "504", TIMEOUT, DEAF).contains(answer) && !mayBeWaiting())
           || (answer.equals(CLOSED) && !FRONT_ENDS.contains(program));
     }
 
@@ -150,6 +157,13 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
     return site.cause == Cause.NO_ROUTE
         && site.path.equals("/")
         && before.find(site).filter(each -> each.answer.startsWith("2")).isPresent();
+  }
+
+  /** Returns whether nginx still has each way to an application that it had before. */
+  public boolean keepsRoutesOf(WebAnswers before) {
+    return before.setups.stream()
+        .filter(each -> each.startsWith("route="))
+        .allMatch(setups::contains);
   }
 
   /** Returns the directories from which nginx serves files. */

@@ -230,6 +230,7 @@ public final class HealthCheck implements HostCheck {
               .toList();
     }
 
+    Set<List<Object>> told = new HashSet<>();
     for (Answer answer : context.interruption().isRequested() ? List.<Answer>of() : answers) {
       HostName host = answer.result().host();
       neverPassed.remove(answer.key());
@@ -245,6 +246,10 @@ public final class HealthCheck implements HostCheck {
       } else if (!outages.isDown(host, answer.title())) {
         List<HostRun> own = suspects.stream().filter(each -> each.name().equals(host)).toList();
         List<HostRun> atFault = own.isEmpty() ? suspects : own;
+        // Several names and ports often have one cause, and the summary lists them all.
+        if (answer.site().filter(site -> !told.add(List.of(host, site.describe()))).isPresent()) {
+          outages.omitWarning(host, answer.title());
+        }
         outages.report(
             host,
             answer.title(),
@@ -348,10 +353,7 @@ public final class HealthCheck implements HostCheck {
                             .map(site ->
                                 "\n"
                                     + site.describe()
-                                    + "."
-                                    + (site.answer().startsWith("4")
-                                        ? " If the playbook means that, apply it once with --no-safe."
-                                        : "")))
+                                    + ". If the playbook means that, apply it once with --no-safe."))
                     .orElse("")));
   }
 

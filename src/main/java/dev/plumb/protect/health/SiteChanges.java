@@ -64,7 +64,7 @@ final class SiteChanges {
   }
 
   boolean isBroken(String task, HostName host, WebAnswers now, WebAnswers.Site site) {
-    if (site.mayBeStarting() && isOnlyStopped(host, site)) {
+    if (site.mayBeStarting() && isOnlyStopped(host, site, now.keepsRoutesOf(first(task, now)))) {
       return false;
     }
     if (now.hasLostRoute(site, first(task, now))) {
@@ -82,11 +82,13 @@ final class SiteChanges {
   }
 
   /** Returns whether a task has stopped a service, and no task has touched the way to a site. */
-  private boolean isOnlyStopped(HostName host, WebAnswers.Site site) {
+  private boolean isOnlyStopped(HostName host, WebAnswers.Site site, boolean keepsRoutes) {
     return hasStop()
         && !anyHost(WebAnswers::hasMovedSince)
-        && machines(List.of(host)).stream()
-            .noneMatch(each -> each.hasChanged("/etc/" + Pattern.quote(site.program()) + "/.*"));
+        && ((site.program().equals("nginx") && keepsRoutes)
+            || machines(List.of(host)).stream()
+                .noneMatch(
+                    each -> each.hasChanged("/etc/" + Pattern.quote(site.program()) + "/.*")));
   }
 
   private boolean hasStop() {

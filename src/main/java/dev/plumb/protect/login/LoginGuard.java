@@ -77,6 +77,7 @@ public final class LoginGuard {
   private final NewLogin newLogin = new NewLogin();
   final WayInWatch wayIn = new WayInWatch();
   private boolean isConfirmed;
+  private boolean hasRestoredFiles;
   private Optional<Backup> backup = Optional.empty();
   private Optional<FirewallTrials> firewall = Optional.empty();
   private Optional<Play> play = Optional.empty();
@@ -134,6 +135,11 @@ public final class LoginGuard {
   /** Returns whether a session is the connection of a task, beside the host's usual one. */
   private boolean isOfTask(HostSession session) {
     return !session.isLocal() && currentSession.filter(usual -> !usual.equals(session)).isPresent();
+  }
+
+  /** Returns whether the host has got its former way in back without an undo. */
+  public boolean hasRestored() {
+    return hasRestoredFiles || wayIn.hasRestored();
   }
 
   public NewLogin newLogin() {
@@ -563,6 +569,7 @@ public final class LoginGuard {
   }
 
   private void restore(HostSessions sessions, Backup saved) {
+    hasRestoredFiles = true;
     boolean isRestored = true;
     if (firewall.isPresent()) {
       isRestored = run(saved, firewall.get().rollback());

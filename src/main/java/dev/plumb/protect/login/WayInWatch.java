@@ -79,6 +79,7 @@ final class WayInWatch {
 
   private boolean isWaived;
   private boolean isLost;
+  private boolean hasRestored;
   private Optional<Diagnostic> restoration = Optional.empty();
 
   /** Returns whether a call needs a watch that the host lacks. */
@@ -162,6 +163,10 @@ final class WayInWatch {
   /** Notes that the run may replace its connection. The host takes a new one as a confirmation. */
   synchronized void reconnects() {
     isCurrent = false;
+  }
+
+  synchronized boolean hasRestored() {
+    return hasRestored;
   }
 
   synchronized boolean isArmed() {
@@ -316,6 +321,7 @@ final class WayInWatch {
   /** Returns the failure that says what the host has restored, once. */
   synchronized Optional<Diagnostic> takeRestoration() {
     Optional<Diagnostic> found = restoration;
+    hasRestored |= found.isPresent();
     restoration = Optional.empty();
     return found;
   }

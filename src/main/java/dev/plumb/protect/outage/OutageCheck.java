@@ -66,6 +66,8 @@ public final class OutageCheck implements Feature, HostCheck {
   /** The last failure of a task on each host that has quoted the log of a service. */
   private final Map<HostName, String> shownLogs = new ConcurrentHashMap<>();
 
+  private final Set<List<Object>> told = new HashSet<>();
+
   public OutageCheck(EngineRun run) {
     this.shared = run.shared();
     this.context = shared.tasks();
@@ -208,6 +210,9 @@ public final class OutageCheck implements Feature, HostCheck {
             atFault.stream()
                 .filter(host -> failsHosts && (!host.isFailed() || failed.contains(host)))
                 .toList();
+        if (isLogShown(machine, service)) {
+          told.add(key);
+        }
         add(
             key,
             (isLogShown(machine, service) ? service.withoutLog() : service)
@@ -235,7 +240,9 @@ public final class OutageCheck implements Feature, HostCheck {
   private void add(List<Object> key, Outage outage, String task, List<HostRun> failing, Play play) {
     outages.put(key, outage);
     if (failing.isEmpty()) {
-      context.events().warn(outage.problem());
+      if (!(failsHosts && told.contains(key))) {
+        context.events().warn(outage.problem());
+      }
     } else {
       new OwnTask(task, play, outage.problem().place(), context)
           .end(failing, Outcome.failed(outage.problem()));
@@ -269,6 +276,11 @@ public final class OutageCheck implements Feature, HostCheck {
       blamed.addAll(atFault);
       blame(key, atFault);
     }
+  }
+
+  /** Notes that another failure has told the cause of an outage that is about to be reported. */
+  public void omitWarning(HostName host, String what) {
+    told.add(List.of(host, what));
   }
 
   /** Puts the blame for a reported outage on further hosts. */

@@ -8,6 +8,7 @@ import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.NotUndone;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.protect.login.LoginGuard;
 import dev.plumb.protect.outage.OutageCheck;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
@@ -90,7 +91,8 @@ public final class UndoRecap {
       run.noteUndone(name, rest, health);
     }
     if (undone == null || own.isPartial) {
-      own.whyKept.ifPresent(why -> keep(host, why));
+      own.whyKept.ifPresent(why ->
+          keep(host, LoginGuard.of(host).hasRestored() ? "only its way in was restored" : why));
     }
     if (!own.isAttempted && interrupted.apply(host).isEmpty()) {
       return;

@@ -27,7 +27,18 @@ public enum ChangeDetail {
   private static final Pattern WHOLE_FILE =
       Pattern.compile("@@ -(?:0,0 \\+1,(?<added>\\d+)|1,(?<removed>\\d+) \\+0,0) @@");
 
+  private static final Pattern IMPLIED =
+      Pattern.compile(
+          "command: not run -> run|content: (sha256:\\S+ -> sha256:\\S+|as the run left it -> as it was before)");
   private static final Pattern HUNK = Pattern.compile("@@ -\\d+,\\d+ \\+(\\d+),\\d+ @@");
+
+  /** Returns whether the line of the task, which says "changed", tells as much. */
+  boolean isImplied(PropertyChange change) {
+    return this == EDITS
+        && change.origin() == Origin.NONE
+        && change.diff().isEmpty()
+        && IMPLIED.matcher(change.describe()).matches();
+  }
 
   /** Returns the line that stands above the diff, unless the diff tells the same. */
   Optional<String> title(PropertyChange change) {
@@ -37,12 +48,14 @@ public enum ChangeDetail {
   private String describe(PropertyChange change) {
     boolean wasDigest = change.before().startsWith(DIGEST);
     boolean isDigest = change.after().startsWith(DIGEST);
-    if (this == FULL || change.diff().size() < HEAD_LINES || !(wasDigest || isDigest)) {
+    if (this == FULL
+        || (this == DIFFS && change.diff().size() < HEAD_LINES)
+        || !(wasDigest || isDigest)) {
       return change.describe();
     }
     String origin = change.origin() == Origin.NONE ? "" : " (" + change.origin().text() + ")";
     return wasDigest && isDigest
-        ? change.property() + origin + ":"
+        ? change.property() + origin + (change.diff().isEmpty() ? ": changed" : ":")
         : "%s: %s -> %s%s"
             .formatted(
                 change.property(),

@@ -93,7 +93,10 @@ final class ResultText {
    */
   static List<String> changes(
       TaskResult result, TextStyle style, boolean all, ChangeDetail detail, AlreadyShown shown) {
-    List<TaskResult.PropertyChange> changes = result.differences();
+    List<TaskResult.PropertyChange> changes =
+        result.differences().stream()
+            .filter(change -> all || result.differences().size() > 1 || !detail.isImplied(change))
+            .toList();
     boolean shortens =
         !all
             && changes.size() > MAX_CHANGES

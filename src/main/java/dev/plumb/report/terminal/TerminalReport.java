@@ -80,6 +80,8 @@ public final class TerminalReport implements EventSink {
   /** The heading of the current play until the play has something to show, then empty. */
   private String heading = "";
 
+  private String lastHeading = "";
+
   private int hostWidth;
   private Optional<AnsibleRecap> otherRecap = Optional.empty();
   private Optional<EffectSummary> effects = Optional.empty();
@@ -240,6 +242,9 @@ public final class TerminalReport implements EventSink {
             play.hosts().stream().mapToInt(host -> host.value().length()).max().orElse(0));
     kinds.ifPresent(WarningKinds::endEntry);
     heading = style.bold("Play \"" + play.play() + "\" on " + hosts);
+    if (!verbose && !check && heading.equals(lastHeading)) {
+      heading = "";
+    }
     if (verbose) {
       printHeading();
     }
@@ -248,6 +253,7 @@ public final class TerminalReport implements EventSink {
   private void printHeading() {
     if (!heading.isEmpty()) {
       List<String> lines = lastLineHasText ? List.of("", heading) : List.of(heading);
+      lastHeading = heading;
       heading = "";
       printKeepingEntry(lines);
     }

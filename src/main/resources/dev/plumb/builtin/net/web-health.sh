@@ -14,7 +14,7 @@ head='{ read -r version status _ && while read -r key value && [ "$value" ]; do 
 ask() {
   if has curl; then
     # Another path may be a stream that never ends.
-    if [ "$path" = / ]; then set --; else set -- -I -X GET; fi
+    if [ "$path" = / ]; then set --; else set -- -I -X GET -m 2; fi
     answer=$(visit "$@" -o /dev/null -w 'HTTP/1 %{http_code} %{redirect_url} %{content_type}')
   elif [ "$scheme" = http ] && has bash && has timeout; then
     answer=$(request | timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && '"$head <&3" "$address" "$port")

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,6 +51,13 @@ class WebAnswersTest {
 
     assertThat(site.isBroken() ? "broken" : before.remarkOn(site).isPresent() ? "remark" : "fine")
         .isEqualTo(expected);
+  }
+
+  @Test
+  void takesSilenceAtAnotherPathForALongPoll() {
+    WebAnswers.Site poll = WebAnswers.Site.of(80, "", "/events", "nginx", "/events", "timeout");
+
+    assertThat(List.of(poll.works(), poll.isBroken())).containsExactly(true, false);
   }
 
   private static WebAnswers parse(String lines) {
