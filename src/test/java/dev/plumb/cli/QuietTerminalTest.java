@@ -104,12 +104,14 @@ class QuietTerminalTest {
   }
 
   @Test
-  void keepsTheDigestsWithoutADiff() {
+  void keepsTheDigestsWithoutADiffOnlyInACheck() {
     project.write("plumb.yml", settings);
     play("app1", FILES);
 
-    assertThat(atTerminal("apply")).as(output).isZero();
+    atTerminal("check");
     assertThat(output).containsPattern("content: sha256:\\w+ -> sha256:");
+    assertThat(atTerminal("apply")).as(output).isZero();
+    assertThat(output).doesNotContain("sha256:");
   }
 
   @Test
