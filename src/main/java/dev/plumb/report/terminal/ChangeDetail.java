@@ -55,7 +55,7 @@ public enum ChangeDetail {
     }
     String origin = change.origin() == Origin.NONE ? "" : " (" + change.origin().text() + ")";
     return wasDigest && isDigest
-        ? change.property() + origin + (change.diff().isEmpty() ? ": changed" : ":")
+        ? change.property() + (change.diff().isEmpty() ? ": changed" + origin : origin + ":")
         : "%s: %s -> %s%s"
             .formatted(
                 change.property(),
