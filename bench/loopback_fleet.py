@@ -94,14 +94,14 @@ class Fleet:
             time.sleep(0.1)
 
     def run(self, playbook: str, *more: str, meanwhile: Meanwhile = lambda submitter: None) -> Ended:
-        """Returns the seconds, the exit status and the report of an apply on new hosts."""
+        """Returns the seconds, the exit status and the report of an apply on new hosts. A safe one would be relayed."""
         base = self.folder / "hosts"
         shutil.rmtree(base, ignore_errors=True)
         shutil.rmtree(self.folder / "state", ignore_errors=True)
         base.mkdir()
         (self.folder / "order").unlink(missing_ok=True)
         (self.project / "site.yml").write_text(playbook)
-        return self.call("apply", "site.yml", "-i", "hosts.yml", "-f", "20", "-e", f"base={base}", *more, meanwhile=meanwhile)
+        return self.call("apply", "site.yml", "-i", "hosts.yml", "-f", "20", "--no-safe", "-e", f"base={base}", *more, meanwhile=meanwhile)
 
     def listed(self, verb: str) -> list[dict]:
         return json.loads(subprocess.run([self.plumb, "fleet", verb, "--fleet", self.url, "--format", "json"], env=self.environment, capture_output=True, check=True).stdout)

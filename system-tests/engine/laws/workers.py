@@ -98,7 +98,7 @@ class Fleet:
         for verb in ("apply", "check"):
             units = self.units()
             status = self.plumb.call(verb, PROJECT / "site.yml", "-i", inventory, "--format=jsonl", "-v", "--diff", "--keep-undo=3", "--private-key", SHARED / "key", "--host-keys=off",
-                                     *["--ansible"] * project.jinja, *project.options, *options)
+                                     *["--no-safe"] * (verb == "apply"), *["--ansible"] * project.jinja, *project.options, *options)
             if status == INVALID:
                 return {"invalid project": [(WORK / "err").read_text()[-600:]]}
             if options and verb == "apply":
