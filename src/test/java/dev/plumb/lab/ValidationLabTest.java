@@ -60,7 +60,7 @@ class ValidationLabTest {
             """;
     Path report = folder.resolve("report.json");
     assertThat(check(2, tasks, "--no-validate", "--keep-runs=0", "--report", "json=" + report))
-        .contains("Validations: 4 skipped .");
+        .contains("Validations: 4 skipped.");
     int without = LabHosts.roundTrips(report, HOST);
 
     assertThat(check(3, tasks, "--keep-runs=0", "--report", "json=" + report))
