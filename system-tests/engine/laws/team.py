@@ -32,7 +32,8 @@ NOTE = {"doc": "Keeps a file.", "args": {"name": {"doc": "Its name.", "example":
         "properties": {"content": {"now": "found", "wanted": "'text'", "steps": [{"write": "/srv/d/${name}", "content": "text\n"}]}}}
 
 # Each inventory deploys its own application. /srv/down makes the run fail, or kills its shell, before the handler.
-DEPLOYMENT = {"hosts": "all", "handlers": [{"name": "restart", "shell": "cd /srv; cat ${stage}.conf >${stage}.running; echo ${stage} >>starts"}], "tasks": [
+DEPLOYMENT = {"hosts": "all", "handlers": [{"name": "restart", "vars": {"plumb_kind": "repeatable"},
+                                            "shell": "cd /srv; cat ${stage}.conf >${stage}.running; echo ${stage} >>starts"}], "tasks": [
     {"name": "release", "copy": {"dest": "/srv/${stage}.conf", "content": "${release}"}, "notify": "restart"},
     {"name": "gate", "shell": "test ! -e /srv/down || { test -s /srv/down && kill -9 $PPID; exit 1; }", "changed_when": False}]}
 STAMP = {"name": "stamp", "copy": {"dest": "/srv/stamp", "content": "${pipe('date +%N')}"}}

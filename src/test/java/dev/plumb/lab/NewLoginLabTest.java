@@ -125,8 +125,8 @@ class NewLoginLabTest {
                 - {command: sleep 1, delegate_to: localhost}
             """);
 
-    assertThat(LabHosts.plumb("apply", site.toString(), "--safe").endedWith(4).out())
-        .contains("Login lost", "Not attempted because other hosts failed: node2");
+    assertThat(LabHosts.plumb("apply", site.toString(), "--safe").endedWith(3).out())
+        .contains("Change cut the way in", "Not attempted because other hosts failed: node2");
   }
 
   @Test

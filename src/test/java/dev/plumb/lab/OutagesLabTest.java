@@ -229,7 +229,7 @@ class OutagesLabTest {
     try {
       LabHosts.plumb("apply", playbook).endedWith(0);
       String shown =
-          LabHosts.plumb(("apply " + playbook + " " + parts.group(2)).split(" "))
+          LabHosts.plumb(("apply --safe " + playbook + " " + parts.group(2)).split(" "))
               .endedWith(3)
               .out()
               .replace(folder + "/", "")
