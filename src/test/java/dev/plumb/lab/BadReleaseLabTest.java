@@ -310,6 +310,28 @@ class BadReleaseLabTest {
   }
 
   @Test
+  @NewHosts(value = "node0", packages = "nginx-light")
+  void undoesANewDeadProxyBesideAnUnrelatedStop() throws IOException {
+    output(
+        "node0",
+        """
+        set -e; systemd-run -q -u other sleep 1d
+        echo 'server { listen 81; location / { return 200; } }' >/etc/nginx/conf.d/shop.conf; systemctl restart nginx
+        """);
+
+    apply(
+        3,
+        "node0",
+        """
+        - service: {name: other, state: stopped}
+        - replace: {path: /etc/nginx/conf.d/shop.conf, regexp: return 200, replace: 'proxy_pass http://127.0.0.1:82'}
+          notify: reload
+        """);
+
+    output("node0", "curl -f 127.0.0.1:81");
+  }
+
+  @Test
   @NewHosts(value = "node0", packages = "apache2")
   void asksEachVirtualHostOfApache() throws IOException {
     output(

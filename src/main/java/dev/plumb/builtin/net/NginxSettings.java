@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -27,7 +28,7 @@ final class NginxSettings {
   private final Function<String, Optional<List<String>>> files;
   private final Map<String, List<NginxDirective>> parsed = new HashMap<>();
   private final Set<String> missing = new LinkedHashSet<>();
-  private final Map<String, Integer> backends = new HashMap<>();
+  private final Map<String, NginxDirective> upstreams = new HashMap<>();
   private int includes;
 
   private NginxSettings(String main, Function<String, Optional<List<String>>> files) {
@@ -76,17 +77,12 @@ final class NginxSettings {
   private ServerSettings of(NginxDirective top) {
     top.all("http")
         .flatMap(http -> http.all("upstream"))
-        .forEach(each ->
-            backends.put(
-                String.join("", each.arguments()),
-                each.all("server").mapToInt(NginxSettings::weight).sum()));
+        .forEach(each -> upstreams.put(String.join("", each.arguments()), each));
     List<NginxDirective> servers = top.all("http").flatMap(http -> http.all("server")).toList();
     Set<Integer> secure = ports(servers, "ssl");
     List<VirtualHost> sites = new ArrayList<>();
     for (NginxDirective server : servers) {
-      String name =
-          VirtualHost.nameAmong(
-              server.all("server_name").flatMap(each -> each.arguments().stream()).toList());
+      String name = name(server);
       // Without root, nginx takes the second one.
       Set<Integer> ports =
           server.all("listen").findAny().isEmpty()
@@ -107,12 +103,36 @@ final class NginxSettings {
             .filter(each -> each.name().matches("root|alias") && each.arguments().size() == 1)
             .map(each -> "root=" + each.arguments().getFirst())
             .collect(Collectors.toSet());
-    Stream<String> routes =
-        top.below()
-            .filter(each -> PASSES.contains(each.name()) || each.name().equals("upstream"))
-            .map(each -> "route=" + each.hashCode());
+    Stream<String> routes = servers.stream().flatMap(this::routes);
     return new ServerSettings(
         sites, others, Stream.concat(roots.stream(), routes).collect(Collectors.toSet()), missing);
+  }
+
+  private static String name(NginxDirective server) {
+    return VirtualHost.nameAmong(
+        server.all("server_name").flatMap(each -> each.arguments().stream()).toList());
+  }
+
+  /** Returns a setup for each way from a server to an application, with the backends behind it. */
+  private Stream<String> routes(NginxDirective server) {
+    return server
+        .below()
+        .filter(each -> PASSES.contains(each.name()))
+        .map(pass ->
+            "route=%s %d"
+                .formatted(name(server), Objects.hash(pass, upstreams.get(upstreamOf(pass)))));
+  }
+
+  private static String upstreamOf(NginxDirective pass) {
+    return String.join("", pass.arguments())
+        .replaceFirst("^\\w+://", "")
+        .replaceFirst("[/$].*", "");
+  }
+
+  private int backendsOf(String upstream) {
+    return Optional.ofNullable(upstreams.get(upstream))
+        .map(block -> block.all("server").mapToInt(NginxSettings::weight).sum())
+        .orElse(1);
   }
 
   private static int weight(NginxDirective server) {
@@ -147,14 +167,11 @@ final class NginxSettings {
           && (!isPlain || paths.size() <= MAX_LOCATIONS)) {
         location.block().stream()
             .filter(each -> PASSES.contains(each.name()))
-            .map(each ->
-                String.join("", each.arguments())
-                    .replaceFirst("^\\w+://", "")
-                    .replaceFirst("[/$].*", ""))
+            .map(NginxSettings::upstreamOf)
             .forEach(upstream ->
                 paths.merge(
                     isPlain ? path : "/",
-                    VirtualHost.requestsFor(backends.getOrDefault(upstream, 1)),
+                    VirtualHost.requestsFor(backendsOf(upstream)),
                     Math::max));
       }
     }

@@ -147,23 +147,24 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
   /** Returns whether a server has the same routes as before, and lacks what a site served then. */
   public boolean hasLost(Site site, WebAnswers before) {
     return (site.cause == Cause.NO_PAGE || site.cause == Cause.NO_SERVER)
-        && before.find(site).filter(each -> each.answer.startsWith("2")).isPresent()
+        && before.hasServed(site)
         && !setupOf(site).isEmpty()
         && setupOf(site).equals(before.setupOf(site));
   }
 
   /** Returns whether a site served its first page before, and its application now has none. */
   public boolean hasLostRoute(Site site, WebAnswers before) {
-    return site.cause == Cause.NO_ROUTE
-        && site.path.equals("/")
-        && before.find(site).filter(each -> each.answer.startsWith("2")).isPresent();
+    return site.cause == Cause.NO_ROUTE && site.path.equals("/") && before.hasServed(site);
   }
 
-  /** Returns whether nginx still has each way to an application that it had before. */
-  public boolean keepsRoutesOf(WebAnswers before) {
-    return before.setups.stream()
-        .filter(each -> each.startsWith("route="))
-        .allMatch(setups::contains);
+  /** Returns whether nginx leads a site to the same applications as before. */
+  public boolean keepsRoutes(Site site, WebAnswers before) {
+    String prefix = "route=" + site.name + " ";
+    return site.program.equals("nginx") && setupsWith(prefix).equals(before.setupsWith(prefix));
+  }
+
+  private boolean hasServed(Site site) {
+    return find(site).filter(each -> each.answer.startsWith("2")).isPresent();
   }
 
   /** Returns the directories from which nginx serves files. */
@@ -175,7 +176,11 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
   }
 
   private List<String> setupOf(Site site) {
-    return setups.stream().filter(each -> each.startsWith(site.program + "=")).sorted().toList();
+    return setupsWith(site.program + "=");
+  }
+
+  private List<String> setupsWith(String prefix) {
+    return setups.stream().filter(each -> each.startsWith(prefix)).sorted().toList();
   }
 
   /** Returns whether a site has left its port for a new one. */

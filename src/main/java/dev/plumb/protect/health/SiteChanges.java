@@ -64,7 +64,8 @@ final class SiteChanges {
   }
 
   boolean isBroken(String task, HostName host, WebAnswers now, WebAnswers.Site site) {
-    if (site.mayBeStarting() && isOnlyStopped(host, site, now.keepsRoutesOf(first(task, now)))) {
+    if (site.mayBeStarting()
+        && isOnlyStopped(host, site, now.keepsRoutes(site, first(task, now)))) {
       return false;
     }
     if (now.hasLostRoute(site, first(task, now))) {
@@ -85,7 +86,7 @@ final class SiteChanges {
   private boolean isOnlyStopped(HostName host, WebAnswers.Site site, boolean keepsRoutes) {
     return hasStop()
         && !anyHost(WebAnswers::hasMovedSince)
-        && ((site.program().equals("nginx") && keepsRoutes)
+        && (keepsRoutes
             || machines(List.of(host)).stream()
                 .noneMatch(
                     each -> each.hasChanged("/etc/" + Pattern.quote(site.program()) + "/.*")));
