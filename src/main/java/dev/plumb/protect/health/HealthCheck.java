@@ -9,24 +9,14 @@ import dev.plumb.engine.Stage;
 import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
-import dev.plumb.engine.hook.Confinement;
-import dev.plumb.engine.hook.PlanGuard;
-import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
-import dev.plumb.module.Footprint;
-import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.PathUse;
-import dev.plumb.module.ResourceUse;
-import dev.plumb.module.internal.Rounds;
 import dev.plumb.module.internal.WebAnswers;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
-import dev.plumb.project.playbook.Task;
 import dev.plumb.protect.outage.HostCheck;
 import dev.plumb.protect.outage.JudgedBatch;
 import dev.plumb.protect.outage.OutageCheck;
-import dev.plumb.remote.Target;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
@@ -380,7 +370,7 @@ public final class HealthCheck implements HostCheck {
     if (all.isEmpty()) {
       return List.of();
     }
-    Rules rules = new Rules();
+    HealthRules rules = new HealthRules();
     Stage stage =
         Stage.of(sink ->
             run.beside(
@@ -408,7 +398,7 @@ public final class HealthCheck implements HostCheck {
           if (result.place().known() || result.problem().isPresent()) {
             answers.add(new Answer(key, result, result.problem().isPresent(), Optional.empty()));
           }
-          Optional.ofNullable(rules.sites.get(Rules.identity(result)))
+          Optional.ofNullable(rules.sites.get(HealthRules.identity(result)))
               .ifPresent(found -> {
                 sites.add(key, result.host(), found);
                 ofSites.add(() -> answers.addAll(ofSites(key, result, found)));
@@ -486,52 +476,5 @@ public final class HealthCheck implements HostCheck {
                         .toList()))
         .map(hosts ->
             hosts.stream().map(HostName::value).distinct().collect(Collectors.joining(",")));
-  }
-
-  /** Lets each task answer although an earlier one has failed, and no module change a host. */
-  private static final class Rules implements Confinement, PlanGuard {
-    final Set<List<Object>> passedOver = ConcurrentHashMap.newKeySet();
-    final Map<List<Object>, WebAnswers> sites = new ConcurrentHashMap<>();
-
-    static List<Object> identity(TaskResult result) {
-      return List.of(result.host(), result.place().toString(), result.title());
-    }
-
-    @Override
-    public void found(TaskResult result, Object state) {
-      if (state instanceof Rounds<?>(WebAnswers answers, _)) {
-        sites.put(identity(result), answers);
-      }
-    }
-
-    @Override
-    public Optional<Diagnostic> rejection(HostName host, ModuleCall<?, ?> call) {
-      Footprint footprint = call.footprint();
-      boolean changes =
-          footprint.paths().stream().anyMatch(PathUse::changes)
-              || footprint.resources().stream().anyMatch(ResourceUse::manages);
-      return changes && !call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
-          ? Optional.of(
-              Diagnostic.error(
-                  "Host differs",
-                  "The task would change the host, but a health playbook only reads."))
-          : Optional.empty();
-    }
-
-    @Override
-    public Optional<String> obstacle(Target target) {
-      return Optional.empty();
-    }
-
-    @Override
-    public boolean continuesAfter(HostName host, Task task) {
-      passedOver.add(List.of(host, task.location().place()));
-      return true;
-    }
-
-    @Override
-    public List<HostName> represented() {
-      return List.of();
-    }
   }
 }
