@@ -92,6 +92,11 @@ public final class Preflight implements Feature {
         .isPresent();
   }
 
+  private static Diagnostic refusalOfFacts(Diagnostic warning) {
+    return Diagnostic.error(
+        warning.summary(), warning.detail() + " To go on without its facts, add:\n    --no-safe");
+  }
+
   private static boolean admit(Stage check, PlayContext shared, Play first) {
     EventPublisher events = shared.tasks().events();
     List<TaskResult> rejections = check.failures().stream().filter(Preflight::isRejection).toList();
@@ -103,17 +108,11 @@ public final class Preflight implements Feature {
             .findFirst()
             .orElse(null);
     if (obstacle != null) {
+      boolean lacksFacts = ProblemKind.FACTS_MISSING.matches(obstacle);
       List<HostRun> all = List.copyOf(shared.hosts().all());
       events.publish(new Event.PlayStarted(first.name(), first.place(), EngineRun.names(all)));
-      new OwnTask(
-              ProblemKind.FACTS_MISSING.matches(obstacle) ? "facts" : "checkout",
-              first,
-              Place.NONE,
-              shared.tasks())
-          .end(
-              all,
-              Outcome.refused(
-                  Diagnostic.error(obstacle.summary(), obstacle.place(), obstacle.detail())));
+      new OwnTask(lacksFacts ? "facts" : "checkout", first, Place.NONE, shared.tasks())
+          .end(all, Outcome.refused(lacksFacts ? refusalOfFacts(obstacle) : obstacle));
       return false;
     }
 

@@ -110,8 +110,11 @@ class SafeDefaultsTest extends TeamFixture {
         "first", "{copy: {dest: ~conf, content: \"${hostvars.two.ansible_system!'dropped'}\"}}");
 
     assertThat(plumb(6, "apply site.yml --limit one"))
-        .contains("facts of two, which is outside --limit");
+        .contains("facts of two, which is outside --limit", "--no-safe");
     assertThat(files()).isEmpty();
+    assertThat(plumb(2, "check site.yml --limit one"))
+        .contains("facts of two")
+        .doesNotContain("--no-safe");
 
     declare("{copy: {dest: ~conf, content: '${hostvars.two.ansible_host}'}}");
     plumb(0, "apply site.yml --limit one");

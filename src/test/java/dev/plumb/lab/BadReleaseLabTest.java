@@ -332,6 +332,21 @@ class BadReleaseLabTest {
   }
 
   @Test
+  @NewHosts(value = "node0", packages = "nginx-light")
+  void sparesARemovedStaticSiteThatHasItsOwnErrorPage() throws IOException {
+    output(
+        "node0",
+        """
+        set -e; mkdir /srv/www; echo shop >/srv/www/index.html; echo gone >/srv/404.html
+        echo 'server { listen 81; root /srv/www; error_page 404 /404.html; location = /404.html { root /srv; } }' >/etc/nginx/conf.d/files.conf
+        systemctl restart nginx
+        """);
+
+    assertThat(apply(0, "node0", "- file: {path: /srv/www, state: absent}"))
+        .contains("with 404. Before the run");
+  }
+
+  @Test
   @NewHosts(value = "node0", packages = "apache2")
   void asksEachVirtualHostOfApache() throws IOException {
     output(

@@ -154,13 +154,21 @@ public record WebAnswers(List<Site> sites, Set<String> deaf, Set<String> open, S
 
   /** Returns whether a site served its first page before, and its application now has none. */
   public boolean hasLostRoute(Site site, WebAnswers before) {
-    return site.cause == Cause.NO_ROUTE && site.path.equals("/") && before.hasServed(site);
+    // A static site can have its own page for errors.
+    boolean isStatic = site.program.equals("nginx") && routesOf(site).isEmpty();
+    return site.cause == Cause.NO_ROUTE
+        && !isStatic
+        && site.path.equals("/")
+        && before.hasServed(site);
   }
 
   /** Returns whether nginx leads a site to the same applications as before. */
   public boolean keepsRoutes(Site site, WebAnswers before) {
-    String prefix = "route=" + site.name + " ";
-    return site.program.equals("nginx") && setupsWith(prefix).equals(before.setupsWith(prefix));
+    return site.program.equals("nginx") && routesOf(site).equals(before.routesOf(site));
+  }
+
+  private List<String> routesOf(Site site) {
+    return setupsWith("route=" + site.name + " ");
   }
 
   private boolean hasServed(Site site) {

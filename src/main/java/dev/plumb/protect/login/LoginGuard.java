@@ -476,6 +476,7 @@ public final class LoginGuard {
                   || !changesFiles
                   || (!attempts.hasRejection() && !endsLogin(sessions, saved)));
       restore(sessions, saved);
+      hasRestoredFiles = true;
       return Optional.of(
           blamesFirewall
               ? notConfirmed(
@@ -569,7 +570,6 @@ public final class LoginGuard {
   }
 
   private void restore(HostSessions sessions, Backup saved) {
-    hasRestoredFiles = true;
     boolean isRestored = true;
     if (firewall.isPresent()) {
       isRestored = run(saved, firewall.get().rollback());
