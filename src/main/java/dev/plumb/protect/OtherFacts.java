@@ -91,7 +91,7 @@ public final class OtherFacts implements Feature {
               Diagnostic.warning(
                   ProblemKind.FACTS_MISSING.summary(),
                   Place.NONE,
-                  "A task reads facts of %s, which is outside --limit and does not answer. Make it reachable, or take it out of the inventory. "
+                  "A task reads facts of %s, which is outside --limit and does not answer. Make it reachable, or take it out of the inventory."
                       .formatted(String.join(", ", silent))));
     }
   }
