@@ -100,12 +100,17 @@ public final class Engine implements RunExecutor {
   public Map<String, List<VariableOrigins.Variable>> variables(
       HostName host, List<Playbook> playbooks, LiveInventory inventory, RunOptions options) {
     EngineRun run = newRun(playbooks, inventory, options, RunHooks.NONE);
-    VariableOrigins origins =
-        new VariableOrigins(run.vars(), templates, run.vars().host(host), inventory.layers(host));
+
     Map<String, List<VariableOrigins.Variable>> all = new LinkedHashMap<>();
     for (PlayRun batch : run.resolvePlays()) {
       if (EngineRun.names(batch.hosts()).contains(host)) {
         Play play = batch.target().play();
+        VariableOrigins origins =
+            new VariableOrigins(
+                run.vars(),
+                templates,
+                run.vars().host(host),
+                inventory.layers(host, run.vars().importedFrom(play)));
         String title = "Play \"" + play.name() + "\" at " + play.place();
         List<VariableOrigins.Variable> common = origins.in(play, Optional.empty());
         all.put(title, common);
@@ -215,7 +220,7 @@ public final class Engine implements RunExecutor {
     hooks.confinement().flatMap(Confinement::uses).ifPresent(uses -> files.follow(uses::file));
     Templates templates =
         this.templates.checkingFiles(files::requireKnown).until(interruption::isRequested);
-    Preparer preparer = parts.preparer(vars, modules, templates, files);
+    Preparer preparer = parts.preparer(vars, modules, templates, files, connector);
     TaskContext context = parts.tasks(vars, templates, preparer, factsModule(), connector, events);
     RunHosts hosts = new RunHosts();
     EngineRun run =

@@ -8,6 +8,7 @@ import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.prepare.HostChoice;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
@@ -21,6 +22,8 @@ import dev.plumb.engine.vars.Moment;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Templates;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.project.inventory.Inventory;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
@@ -61,7 +64,7 @@ public final class PlayTargets {
 
   private final Diagnostics unknownHosts = new Diagnostics();
 
-  private boolean refusesUnknownNames;
+  private final boolean refusesUnknownNames;
   private boolean acceptsNoHosts;
 
   /** From then on, a host with invalid variables is unreachable; before, it stops the run. */
@@ -117,6 +120,7 @@ public final class PlayTargets {
     Diagnostics problems = new Diagnostics();
     List<PlayTarget> targets = new ArrayList<>();
     boolean mayChange = false;
+    boolean addsNames = false;
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
         try {
@@ -124,10 +128,14 @@ public final class PlayTargets {
           List<Diagnostic> unmatched = new ArrayList<>();
           PlayTarget target = resolve(play, taskInstances(play), unmatched::add);
           targets.add(target);
-          if (mayChange || (followsHosts && target.usesHostVars())) {
+          boolean isProvisional = followsHosts && target.usesHostVars();
+          if (!addsNames && !isProvisional) {
+            problems.addAll(mistakes(unmatched));
+          }
+          if (mayChange || isProvisional) {
             unmatchedUntilTurn.put(play, unmatched);
           } else {
-            warnings.addAll(unmatched);
+            unmatched.forEach(each -> warnings.add(each.asWarning()));
           }
         } catch (BadInputException e) {
           problems.addAll(e.diagnostics());
@@ -138,11 +146,10 @@ public final class PlayTargets {
           problems.add(notKnown(play, e));
         }
         mayChange |= InventoryChanges.arePossibleIn(play);
+        addsNames |= play.writtenTasks().anyMatch(task -> task.has(ModuleTrait.CHANGES_INVENTORY));
       }
     }
-    if (refusesUnknownNames) {
-      problems.addAll(unknownNames(warnings));
-    }
+
     problems.throwIfErrors();
     if (hosts.all().isEmpty() && !targets.isEmpty()) {
       if (options.limit().isPresent()) {
@@ -160,10 +167,17 @@ public final class PlayTargets {
     return targets;
   }
 
-  /** Overrides host_pattern_mismatch, and accepts a limit that leaves no host. */
+  /** Accepts any name in a pattern, and a limit that leaves no host. */
   void acceptUnknownNames() {
-    refusesUnknownNames = false;
     acceptsNoHosts = true;
+  }
+
+  /** Returns what stops the run: a misspelt or empty pattern, or any unknown name by a setting. */
+  private List<Diagnostic> mistakes(List<Diagnostic> unmatched) {
+    return unknownNames(
+        unmatched.stream()
+            .filter(each -> !acceptsNoHosts && (refusesUnknownNames || each.isError()))
+            .toList());
   }
 
   private static List<Diagnostic> unknownNames(List<Diagnostic> unmatched) {
@@ -180,14 +194,13 @@ public final class PlayTargets {
       return;
     }
     // A task whose result is unknown in a check may add the name.
-    if (refusesUnknownNames
-        && !unknownNames(unmatched).isEmpty()
+    if (!mistakes(unmatched).isEmpty()
         && hosts.all().stream().allMatch(host -> host.summary().unknown() == 0)) {
-      throw new BadInputException(unknownNames(unmatched));
+      throw new BadInputException(mistakes(unmatched));
     }
     // A group of group_by is often missing by design.
     if (target.usesHostVars()) {
-      unmatched.forEach(warn);
+      unmatched.forEach(each -> warn.accept(each.asWarning()));
     }
   }
 
@@ -257,6 +270,14 @@ public final class PlayTargets {
                 .map(name -> hostOutside(name, play))
                 .toList();
     Rollout rollout = play.rollout();
+    if (members.size() > 1) {
+      instances.stream()
+          .filter(each -> each.runsOnce() && each.task().inherited().when().isEmpty())
+          .forEach(each ->
+              preparer
+                  .clusterModule(each)
+                  .ifPresent(module -> new HostChoice(module, each.task()).checkRunOnce()));
+    }
     List<HostRun> ordered =
         Batches.order(members, rollout.order(), new Random(clock.instant().toEpochMilli()));
     List<Value> sizes =
@@ -299,16 +320,22 @@ public final class PlayTargets {
 
   private List<HostName> members(Play play, HostScope scope, Consumer<Diagnostic> unmatched) {
     Value named = templates.render(play.hosts(), scope);
+    if (!isEmptyList(named)) {
+      return inventory.current().match(pattern(named), play.hosts().place(), unmatched);
+    }
     // A list that an expression leaves empty is no typing mistake, as long as other plays have
     // hosts.
-    if (named instanceof Value.Items items
-        && items.list().isEmpty()
-        && play.hosts() instanceof Value.Text
-        && !AnsibleRule.EMPTY_HOST_LIST_IS_REPORTED.appliesTo(play.place().language())
-        && !hosts.all().isEmpty()) {
-      return List.of();
+    if (!(play.hosts() instanceof Value.Text)
+        || AnsibleRule.EMPTY_HOST_LIST_IS_REPORTED.appliesTo(play.place().language())
+        || hosts.all().isEmpty()) {
+      unmatched.accept(Inventory.withoutHosts("", play.hosts().place()));
     }
-    return inventory.current().match(pattern(named), play.hosts().place(), unmatched);
+    return List.of();
+  }
+
+  private static boolean isEmptyList(Value hosts) {
+    return hosts instanceof Value.Items items
+        && items.list().stream().allMatch(PlayTargets::isEmptyList);
   }
 
   /** Returns the host pattern of a play, as far as it is known before the run. */

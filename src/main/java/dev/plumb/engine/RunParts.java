@@ -70,6 +70,7 @@ record RunParts(
         new RunVars(
             inventory.current(), playbooks, options.extraVars(), variables, isCheck(), facts);
     vars.paths(templates.paths());
+    vars.importsFrom(inventory, playbooks);
     hooks.kept().ifPresent(vars::keep);
     vars.hideCheckMode(() -> !hooks.guard().assumes(PlanGuard.Assumption.CHECK_MODE));
     hooks.confinement().flatMap(Confinement::uses).ifPresent(vars::follow);
@@ -103,7 +104,12 @@ record RunParts(
     return defaults;
   }
 
-  Preparer preparer(RunVars vars, ModuleRegistry modules, Templates templates, LocalFiles files) {
+  Preparer preparer(
+      RunVars vars,
+      ModuleRegistry modules,
+      Templates templates,
+      LocalFiles files,
+      Connector connector) {
     return new Preparer(
         vars,
         modules,
@@ -114,7 +120,8 @@ record RunParts(
         options.connection(),
         options.probes(),
         isCheck() || hasPlan(),
-        hooks.repair().isPresent());
+        hooks.repair().isPresent(),
+        language -> !isCheck() && hooks.repair().isEmpty() && !connector.canAsk(language));
   }
 
   TaskContext tasks(

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The other names of connection variables, and the files of variables that Ansible skips. */
 class AnsibleVariableSourcesTest {
 
-  private static final String WARNING = "Variables that Ansible ignores";
+  private static final String WARNING = "Variables not read";
 
   private final Project project;
 
@@ -72,11 +72,11 @@ class AnsibleVariableSourcesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"all.yml", "all.json", "all/old.bak/main.yml"})
-  void warnsOfAFileThatAnsibleSkips(String name) {
+  void skipsTheFilesThatAnsibleSkips(String name) {
     project.write("group_vars/all/main.yml", "release: new");
     project.write("group_vars/" + name, "{\"wipe\": true}");
 
-    assertThat(project.run("apply", "- assert: {that: wipe}", "--ansible")).isZero();
+    assertThat(project.run("apply", "- assert: {that: wipe is undefined}", "--ansible")).isZero();
     assertThat(project.output()).containsOnlyOnce(WARNING);
     assertThat(project.run("apply", "- assert: {that: wipe}")).isZero();
     assertThat(project.output()).doesNotContain(WARNING);

@@ -129,8 +129,8 @@ class EverydayPlaybooksTest {
   }
 
   @Test
-  void continuesWithoutATerminal() throws IOException {
-    assertThat(plumb("apply", QUESTION))
+  void continuesWithoutATerminalInAnsibleContent() throws IOException {
+    assertThat(plumb("apply", QUESTION, "--ansible"))
         .contains(
             "No terminal to ask on",
             "The run continues without an answer to: Delete the old release?")

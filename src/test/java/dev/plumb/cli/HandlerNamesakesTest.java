@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,10 @@ class HandlerNamesakesTest extends TeamFixture {
     handler("db", "db", "");
     handler("same", "web", "");
     handler("mute", "mute", ", when: false");
+    handler("patch", "patch", "");
+    for (String role : List.of("db", "mute")) {
+      at.write("roles/" + role + "/tasks/main.yml", "- {ping: , notify: restart}");
+    }
   }
 
   private void notifying(String name) {
@@ -46,9 +51,11 @@ class HandlerNamesakesTest extends TeamFixture {
       delimiter = '|',
       textBlock =
           """
-          roles: [web, db]                                              | db  | true  |
+          roles: [web, db]                                              | web | false |
           roles: [web, db]                                              | db  | true  | --ansible
-          roles: [web, mute]                                            | ''  | true  |
+          roles: [web, mute]                                            | web | false |
+          roles: [web, db], handlers: [{name: restart, ping: }]         | ''  | false |
+          roles: [web], tasks: [{include_role: {name: "${'patch'}"}}]   | web | false |
           roles: [db, web]                                              | web | false |
           roles: [web, same]                                            | web | false |
           roles: [web, {role: db, when: false}]                         | web | false |
@@ -57,7 +64,7 @@ class HandlerNamesakesTest extends TeamFixture {
           roles: [web], tasks: [{import_role: {name: db}, when: false}] | web | false |
           roles: [web], tasks: [{include_role: {name: db}, when: false}] | web | false |
           """)
-  void runsTheLastHandlerThatIsNotSkippedAndNamesAReplacement(
+  void prefersThePlaysHandlerAndThenThatOfTheNotifyingRole(
       String play, String expected, boolean warns, String option) throws IOException {
     at.write("site.yml", "- {hosts: all, " + play + "}");
     String line = "apply site.yml" + (option == null ? "" : " " + option);
@@ -69,9 +76,10 @@ class HandlerNamesakesTest extends TeamFixture {
   }
 
   @Test
-  void offersANotificationThatWorks() throws IOException {
-    at.write("site.yml", "- {hosts: all, roles: [web, db]}");
-    assertThat(plumb(2, "check site.yml")).contains("    notify: \"web : restart\"");
+  void refusesAHandlerThatMayBeMeantAsAReplacement() throws IOException {
+    at.write("site.yml", "- {hosts: all, roles: [web, patch]}");
+    assertThat(plumb(3, "apply site.yml")).contains("    notify: \"web : restart\"");
+    assertThat(files()).containsExactly("log");
     notifying("web : restart");
 
     assertThat(plumb(0, "apply site.yml")).doesNotContain("Warning");

@@ -141,9 +141,9 @@ class LargeAnsibleProjectsTest {
     assertThat(project.file("127.0.0.3")).exists();
     assertThat(project.file("127.0.0.2")).doesNotExist();
 
-    assertThat(project.run("apply", "- debug:\n- raw: id", "-i", hosts)).isEqualTo(4);
-    assertThat(project.file("127.0.0.2")).exists();
-    assertThat(project.output()).contains("Ansible follows \"ansible_ssh_host\" here");
+    assertThat(project.run("apply", "- debug:\n- raw: id", "-i", hosts)).isEqualTo(5);
+    assertThat(project.file("127.0.0.2")).doesNotExist();
+    assertThat(project.output()).contains("Set only ansible_host.");
   }
 
   @Test
@@ -292,7 +292,7 @@ class LargeAnsibleProjectsTest {
     assertThat(run(0, "- import_role: {name: a}"))
         .contains("from vars_plugins", "roles/a/vars_plugins");
 
-    project.write("sub/group_vars/all.yml", "a: 1");
+    project.write("sub/vars_plugins/a.py", "");
     project.write("sub/p.yml", "- {hosts: all, tasks: []}");
     project.plumb(
         "apply",
@@ -302,7 +302,7 @@ class LargeAnsibleProjectsTest {
         "a,",
         "-c",
         "local");
-    assertThat(project.output()).contains("sub/group_vars");
+    assertThat(project.output()).contains("sub/vars_plugins");
     var top = project.write("top.yml", "- import_playbook: sub/p.yml");
     assertThat(project.plumb("lint", "--ansible", "--strict", top, "-i", "a,")).isEqualTo(5);
   }

@@ -557,17 +557,4 @@ class LimitsTest {
     assertThat(converted("{{ " + "1 < (".repeat(60) + "a" + ") < 2".repeat(60) + " }}"))
         .contains("too large");
   }
-
-  @Test
-  @LimitRows("items of the lists")
-  void limitsTheItemsOfAllFiltersOnlyOnRequest() {
-    String task =
-        "- debug: {msg: \"{% set l = range(100000) | list %}{% for i in range(N) if i not in l %}{% endfor %}.\"}\n";
-    String[] limited = {"--ansible", "-e", "plumb_limit_filters=true"};
-
-    assertThat(project.run("apply", task.replace("N", "301"), "--ansible")).isZero();
-    assertThat(project.run("apply", task.replace("N", "300"), limited)).isZero();
-    assertThat(project.run("apply", task.replace("N", "301"), limited)).isEqualTo(3);
-    assertThat(project.output()).contains("30 million items");
-  }
 }

@@ -135,20 +135,20 @@ class LoopedBlocksTest extends TeamFixture {
   }
 
   @Test
-  void keepsAVariableThatFitsOnlyTheInnerItemAndWarns() throws IOException {
+  void keepsAVariableThatFitsOnlyTheInnerItem() throws IOException {
     write("inner.yml", "[{SAY(${app}), loop: [{path: log}]}]");
     site("{include_tasks: inner.yml, vars: {app: '${item.path}'}, loop: [shop]}");
 
-    assertThat(plumb(0, "apply site.yml")).containsOnlyOnce("Loop variable hidden");
+    assertThat(plumb(0, "apply site.yml")).doesNotContain("Warning");
 
     assertThat(said()).isEqualTo("log");
   }
 
   @Test
-  void warnsOfATextThatAnIncludeMayMeanForEitherItem() throws IOException {
+  void buildsATextFromTheItemOfTheInclude() throws IOException {
     site("{include_tasks: inner.yml, vars: {app: 'x${item}'}, loop: [shop]}");
 
-    assertThat(plumb(0, "apply site.yml")).containsOnlyOnce("Loop variable hidden");
+    assertThat(plumb(0, "apply site.yml")).doesNotContain("Warning");
 
     assertThat(said()).isEqualTo("xshop/log xshop/tmp");
   }

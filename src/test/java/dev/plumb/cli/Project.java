@@ -1,6 +1,7 @@
 package dev.plumb.cli;
 
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Prompter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,8 @@ final class Project {
 
   /** What happens while plumb waits at a prompt. */
   Runnable atPrompt = () -> {};
+
+  boolean hasTerminal = true;
 
   /** A command that starts plumb as a separate process. Empty: plumb runs within the test. */
   final List<String> launcher = new ArrayList<>();
@@ -80,10 +83,12 @@ final class Project {
                 variables,
                 folder,
                 Optional.empty(),
-                (_, _) -> {
-                  atPrompt.run();
-                  return Optional.ofNullable(typed.poll());
-                }))
+                !hasTerminal
+                    ? Prompter.NONE
+                    : (_, _) -> {
+                      atPrompt.run();
+                      return Optional.ofNullable(typed.poll());
+                    }))
         .run(words);
   }
 

@@ -231,26 +231,35 @@ class ReleasedBehaviourTest {
   }
 
   @Test
-  void listsPlainVariablesAsTheyAreAndMasksEncryptedOnes() {
+  void masksTheSecretsOfAnInventoryButNoNames() {
     String password = project.write("password", "for the test\n");
-    String hosts = project.write("hosts.ini", "web app_token=plain-value url=db://me:plain@db/\n");
+    String hosts =
+        project.write(
+            "hosts.ini", "[secret]\nweb app_token=secret other_port=80 url=db://me:plain@db/\n");
     String vars = project.write("host_vars/web.yml", "other: encrypted-value\npin_password: x1z\n");
     assertThat(project.plumb("vault", "encrypt", vars, "--vault-password-file", password)).isZero();
 
     assertThat(project.plumb("inventory", "list", "-i", hosts, "--vault-password-file", password))
         .isZero();
     assertThat(project.output())
-        .contains("plain-value", "db://me:plain@db/", "pin_password")
-        .doesNotContain("encrypted-value", "x1z");
+        .contains(
+            "\"secret\" : {",
+            "\"app_token\" : \"********\"",
+            "80",
+            "pin_password",
+            "--show-secrets")
+        .doesNotContain("encrypted-value", "x1z", "plain");
   }
 
   @Test
-  void warnsOfAPrintedLoginPassword() {
+  void printsALoginPasswordOnlyOnRequest() {
     String hosts = project.write("hosts.ini", "web ansible_become_password=plain-value\ndb\n");
 
     assertThat(project.plumb("inventory", "host", "web", "-i", hosts)).isZero();
-    assertThat(project.output()).contains("plain-value", "Warning: Password printed");
+    assertThat(project.output()).doesNotContain("plain-value");
+    assertThat(project.plumb("inventory", "host", "web", "-i", hosts, "--show-secrets")).isZero();
+    assertThat(project.output()).contains("plain-value");
     assertThat(project.plumb("inventory", "host", "db", "-i", hosts)).isZero();
-    assertThat(project.output()).doesNotContain("Warning");
+    assertThat(project.output()).doesNotContain("masked");
   }
 }

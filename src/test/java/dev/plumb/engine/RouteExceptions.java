@@ -6,6 +6,7 @@ import static dev.plumb.engine.Route.QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.plumb.diagnostic.BadInputException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -43,11 +44,11 @@ public final class RouteExceptions {
                   "run_once in Ansible content",
                   "run_once with delegate_to"),
               List.of(QUORUM),
-              "The module must see each member, or it would take the others for removed. The task runs on all its own hosts, with the warning \"Keyword ignored\"."),
+              "The module must see each member, or it would take the others for removed. plumb refuses the keyword."),
           new Entry(
               List.of("run_once"),
               List.of(INDEPENDENT_HOSTS),
-              "plumb's own playbooks can rely on an image or a network on all hosts. The task runs on all of them, with the same warning, unless it has `delegate_to`. Ansible content obeys the keyword, except with `rolling_service` and `docker_daemon`."),
+              "plumb refuses the keyword on several hosts, unless the task has `delegate_to`. Ansible content obeys the keyword, except with `rolling_service` and `docker_daemon`."),
           new Entry(
               List.of("remote_user"),
               List.of(Route.DELEGATE),
@@ -104,7 +105,7 @@ public final class RouteExceptions {
     if (ALL.stream().anyMatch(each -> each.rows().contains(row) && each.routes().contains(route))) {
       assertThat(failure)
           .as("the failure of the exception %s", cell)
-          .isInstanceOf(AssertionError.class);
+          .isInstanceOfAny(AssertionError.class, BadInputException.class);
     } else if (failure != null) {
       throw new AssertionError(cell + " does not hold: " + failure.getMessage(), failure);
     }

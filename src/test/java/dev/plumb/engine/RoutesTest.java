@@ -1,10 +1,12 @@
 package dev.plumb.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.engine.MarkHosts.Access;
@@ -221,14 +223,13 @@ class RoutesTest {
     "QUORUM, run_once: true",
     "INDEPENDENT_HOSTS, run_once: true"
   })
-  void warnsOfAnIgnoredKeywordAndNamesTheChangedHosts(Route route, String keyword) {
-    RouteRun run = new RouteRun(route, folder).apply(keyword);
+  void refusesAKeywordThatItCannotObey(Route route, String keyword) {
+    RouteRun run = new RouteRun(route, folder);
 
-    assertThat(run.warnings()).containsExactly("Keyword ignored");
-    assertThat(run.machines()).containsExactly("a", "b");
-    assertThat(run.results("subject"))
-        .map(result -> result.target().value())
-        .containsExactly("a", "b");
+    assertThatThrownBy(() -> run.apply(keyword))
+        .isInstanceOf(BadInputException.class)
+        .hasMessageContaining("Keyword not possible");
+    assertThat(run.machines()).isEmpty();
   }
 
   @ParameterizedTest
@@ -358,7 +359,9 @@ class RoutesTest {
             });
 
     assertThat(run.apply("").files()).containsExactly("x");
-    assertThat(run.apply("delegate_to: c").hosts.log).map(Access::machine).doesNotContain("c");
+    if (run.route != Route.QUORUM) {
+      assertThat(run.apply("delegate_to: c").hosts.log).map(Access::machine).doesNotContain("c");
+    }
     assertThat(run.apply("vars: {ansible_host: c}").hosts.log)
         .map(Access::machine)
         .doesNotContain("c");

@@ -32,7 +32,7 @@ public final class PauseModule
       @Arg(
               doc =
                   "The question to ask, once for all hosts. The registered variable has the answer"
-                      + " as \"user_input\"; it is empty if there is no terminal. With a time, the"
+                      + " as \"user_input\". An apply needs a terminal for it. With a time, the"
                       + " question is not asked. Default without a time: Press Enter to continue.",
               example = "Delete the old release? (yes/no)")
           Optional<String> prompt,
@@ -69,7 +69,8 @@ public final class PauseModule
   public Set<ModuleTrait> traits(Value args) {
     boolean waits =
         args instanceof Value.Entries given
-            && (given.get("seconds").isPresent() || given.get("minutes").isPresent());
+            ? given.get("seconds").isPresent() || given.get("minutes").isPresent()
+            : args.toString().matches("(?s).*\\b(seconds|minutes)=.*");
     return waits ? Set.of() : Set.of(ModuleTrait.ASKS_USER);
   }
 

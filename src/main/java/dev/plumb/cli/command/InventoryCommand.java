@@ -5,29 +5,24 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.VaultDecryption;
 import dev.plumb.cli.run.Inventories;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.InventoryListing;
-import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** {@code plumb inventory}: prints hosts, groups and variables. */
 public final class InventoryCommand implements Subcommand<InventoryCommand.Options> {
-
-  /** In JSON; neither masked nor a template. */
-  private static final Pattern PLAIN_PASSWORD =
-      Pattern.compile("\"ansible_(\\w+_)?pass(word)?\" : \"(?!\\**\"|[${]\\{)");
 
   /**
    * The options of the command.
@@ -40,7 +35,8 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
       String pattern,
       List<String> inventory,
       VaultDecryption vault,
-      ProjectOptions project) {}
+      ProjectOptions project,
+      boolean showsSecrets) {}
 
   @Override
   public Usage usage() {
@@ -61,6 +57,10 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
     Flags.flag(spec, "The same as list.", "--list");
     Flags.flag(spec, "The same as graph.", "--graph");
     Flags.value(spec, "HOST", "The same as host HOST.", "--host");
+    Flags.flag(
+        spec,
+        "Print passwords and encrypted values, which are masked otherwise.",
+        "--show-secrets");
     HostOptions.declareInventory(spec);
     VaultDecryption.declare(spec);
   }
@@ -87,45 +87,46 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
         words.getLast(),
         HostOptions.inventory(given),
         VaultDecryption.read(given, environment),
-        ProjectOptions.read(given, environment));
+        ProjectOptions.read(given, environment),
+        Flags.has(given, "--show-secrets"));
   }
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
-    EncryptedValues encrypted = new EncryptedValues(options.vault());
     InventoryListing listing =
-        Inventories.listing(options.inventory(), encrypted, options.project(), environment);
-    switch (options.view()) {
-      case "list" -> print(encrypted.masked(listing.list()), environment);
-      case "graph" -> listing.graph().forEach(environment.out()::println);
-      default -> print(encrypted.masked(variables(options.pattern(), listing)), environment);
+        Inventories.listing(options.inventory(), options.vault(), options.project(), environment);
+    if (options.view().equals("graph")) {
+      listing.graph().forEach(environment.out()::println);
+      return ExitStatus.DONE.number();
+    }
+    Function<UnaryOperator<Value>, String> json =
+        shown ->
+            JsonWriter.indented(
+                options.view().equals("list")
+                    ? listing.list(shown)
+                    : variables(options.pattern(), listing, shown));
+    UnaryOperator<Value> masked = vars -> VarsCommand.masked("", vars, environment.redaction());
+    // Other variables can contain a secret, so all are registered first.
+    listing.list(masked);
+    String plain = json.apply(vars -> vars);
+    String text = options.showsSecrets() ? plain : json.apply(masked);
+    // Programs read the names of hosts and groups, even one that equals a password.
+    environment.redaction().turnOff();
+    environment.out().println(text);
+    if (!text.equals(plain)) {
+      environment.err().println("Secrets are masked; --show-secrets prints them.");
     }
     return ExitStatus.DONE.number();
   }
 
-  /** Programs read this output, so only values that were encrypted are masked. */
-  private static void print(Value value, ProcessEnvironment environment) {
-    String text = environment.redaction().applyKnown(JsonWriter.indented(value));
-    if (PLAIN_PASSWORD.matcher(text).find()) {
-      environment.printProblems(
-          List.of(
-              Diagnostic.warning(
-                  "Password printed",
-                  Place.NONE,
-                  "The inventory has a password for logins in plain text, and this output contains it. Encrypt it with \"plumb vault encrypt-string\".")));
-    }
-    environment.redaction().turnOff();
-    environment.out().println(text);
-  }
-
   /** The variables of a host; of several hosts, keyed by host. */
-  private static Value variables(String pattern, InventoryListing listing) {
-    List<HostName> hosts = listing.inventory().match(pattern, Place.NONE);
-    if (hosts.size() == 1) {
-      return listing.host(hosts.getFirst());
-    }
+  private static Value variables(
+      String pattern, InventoryListing listing, UnaryOperator<Value> shown) {
     Map<String, Value> byHost = new LinkedHashMap<>();
-    hosts.forEach(host -> byHost.put(host.value(), listing.host(host)));
-    return Value.map(byHost);
+    listing
+        .inventory()
+        .match(pattern, Place.NONE)
+        .forEach(host -> byHost.put(host.value(), shown.apply(listing.host(host))));
+    return byHost.size() == 1 ? byHost.values().iterator().next() : Value.map(byHost);
   }
 }

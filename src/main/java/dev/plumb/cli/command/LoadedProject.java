@@ -7,6 +7,7 @@ import dev.plumb.cli.run.PlaybookRunner;
 import dev.plumb.cli.run.RelayedHosts;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.SingleTask;
+import dev.plumb.cli.run.UnknownTags;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.Diagnostic;
@@ -58,6 +59,7 @@ record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInvent
             hosts.project(),
             environment);
     Inventories.requireSources(inventory, playbooks);
+    UnknownTags.check(playbooks, hosts);
     Inventories.refuseJumpHosts(inventory, hosts, environment);
     return new LoadedProject(
         new PlaybookRunner(hosts, options.reporting(), false, modules, environment),

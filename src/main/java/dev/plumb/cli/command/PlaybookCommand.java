@@ -15,6 +15,7 @@ import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.SavedPlans;
 import dev.plumb.cli.run.StartAtTask;
 import dev.plumb.cli.run.TaskConfirmation;
+import dev.plumb.cli.run.UnknownTags;
 import dev.plumb.cli.run.VariableWarnings;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
@@ -444,7 +445,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     List<Playbook> playbooks =
         new VarsPrompts(environment.prompter(), environment.redaction())
             .resolve(read.first(), hosts.run().extraVars().keySet());
-    environment.printProblems(PlaybookListing.unknownTags(playbooks, hosts.run()));
+    environment.printProblems(UnknownTags.check(playbooks, hosts));
     new VariableWarnings(
             read.first(),
             read.second().current().vars().values(),

@@ -140,7 +140,7 @@ public final class VarsCommand implements Subcommand<VarsCommand.Options> {
   }
 
   /** Masks what is encrypted or has the name of a secret, here and in all later output. */
-  private static Value masked(String name, Value value, Redaction redaction) {
+  static Value masked(String name, Value value, Redaction redaction) {
     return switch (value) {
       case Value.Items items ->
           Value.list(items.list().stream().map(item -> masked(name, item, redaction)).toList());
@@ -159,6 +159,8 @@ public final class VarsCommand implements Subcommand<VarsCommand.Options> {
         redaction.register(Secret.of(value.toString()));
         yield Value.text(Secret.MASK);
       }
+      case Value.Text(String text, _, _) when redaction.hasSecret(text) || text.contains("://") ->
+          Value.text(redaction.apply(text));
       default -> value;
     };
   }

@@ -7,6 +7,7 @@ import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.PlaybookRunner;
 import dev.plumb.cli.run.RunModules;
+import dev.plumb.cli.run.UnknownTags;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
@@ -223,6 +224,7 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
             hosts.project(),
             environment);
     Inventories.requireSources(inventory, playbooks);
+    UnknownTags.check(playbooks, hosts);
     Inventories.refuseJumpHosts(inventory, hosts, environment);
     // Report files always have the last check. Recorded checks would displace all other runs.
     PlaybookRunner runner =

@@ -156,6 +156,9 @@ public record HostOptions(
     if (Flags.has(given, "--relay") && !Flags.has(given, "--fleet")) {
       throw Flags.invalid("--relay", "requires --fleet");
     }
+    if (Flags.has(given, "--tags") && splitCommas(given, "--tags").isEmpty()) {
+      throw Flags.invalid("--tags", "is empty. For all tasks, pass --tags all");
+    }
     VaultDecryption vault = VaultDecryption.read(given, environment);
     Map<String, Value> vars =
         ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault, project.language());

@@ -63,6 +63,11 @@ public final class RetryFile {
 
   /** Resolves the pattern of {@code --limit}: itself, or the host names in the file after @. */
   static String pattern(String limit, ProcessEnvironment environment) {
+    if (limit.matches("(?s)[\\s,:]*|\\s*[,:]\\s*[!&].*")) {
+      throw Flags.invalid(
+          "--limit",
+          "names no host, perhaps because a variable is empty. For all hosts, pass --limit all");
+    }
     if (!limit.startsWith("@")) {
       return limit;
     }

@@ -191,8 +191,10 @@ public final class LocalControllerAccess implements ControllerAccess {
               .formatted(folder, e.getMessage()),
           e);
     }
+    boolean namesHidden = name.matches("(?s)(.*[{,])?\\..*");
     return found.stream()
         .filter(Files::isRegularFile)
+        .filter(file -> namesHidden || !String.valueOf(file.getFileName()).startsWith("."))
         .map(file -> file.toAbsolutePath().normalize().toString())
         .sorted()
         .toList();

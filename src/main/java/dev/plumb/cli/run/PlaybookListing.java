@@ -2,7 +2,6 @@ package dev.plumb.cli.run;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.RunOptions;
@@ -79,7 +78,7 @@ public final class PlaybookListing {
   }
 
   /** Returns the tasks of a looped block in place of their include. */
-  private static Stream<Task> tasks(Play play) {
+  static Stream<Task> tasks(Play play) {
     return play.tasks().stream()
         .flatMap(Task::withInnerTasks)
         .filter(task -> task.innerTasks().isEmpty());
@@ -124,44 +123,5 @@ public final class PlaybookListing {
       out.println(heading);
       lines.forEach(line -> out.println(Redaction.withoutControls(line)));
     }
-  }
-
-  /**
-   * Returns a warning if the run selects or skips tags that no task has, and that no include can
-   * bring.
-   */
-  public static List<Diagnostic> unknownTags(List<Playbook> playbooks, RunOptions options) {
-    Set<String> unknown = new TreeSet<>(options.tags().wanted());
-    unknown.addAll(options.tags().unwanted());
-    unknown.removeAll(Set.of("all", "always", "never", "tagged", "untagged"));
-    if (unknown.isEmpty()) {
-      return List.of();
-    }
-    Set<String> known = new TreeSet<>();
-    for (Task task :
-        playbooks.stream()
-            .flatMap(playbook -> playbook.plays().stream())
-            .flatMap(PlaybookListing::tasks)
-            .toList()) {
-      if (task.include().isPresent()
-          && !task.has(ModuleTrait.INCLUDES_VARS)
-          && options.tags().selects(task)) {
-        return List.of();
-      }
-      known.addAll(task.inherited().tags());
-      task.inherited().includeTags().forEach(known::addAll);
-    }
-    unknown.removeAll(known);
-    return unknown.stream()
-        .map(tag ->
-            Diagnostic.warning(
-                "Unknown tag",
-                Place.NONE,
-                "The tag \"%s\" %s no task. --list-tags prints the tags of the playbooks.%s"
-                    .formatted(
-                        tag,
-                        options.tags().wanted().contains(tag) ? "selects" : "skips",
-                        DidYouMean.suggestion(tag, List.copyOf(known)))))
-        .toList();
   }
 }

@@ -276,6 +276,9 @@ final class RunReports implements EventSink, AutoCloseable {
 
   /** Returns an environment whose questions are not overwritten by the live area. */
   ProcessEnvironment forQuestions(ProcessEnvironment environment) {
+    if (!environment.prompter().isInteractive()) {
+      return environment;
+    }
     return environment.withPrompter((text, hidden) -> {
       flushWarnings.run();
       return screen.whileAsking(() -> environment.prompter().prompt(text, hidden));

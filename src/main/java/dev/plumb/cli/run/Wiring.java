@@ -7,6 +7,7 @@ import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.engine.Engine;
@@ -304,6 +305,11 @@ public final class Wiring {
       public String ask(String text, boolean hidden) {
         return askUser(environment, text, hidden);
       }
+
+      @Override
+      public boolean canAsk(Language language) {
+        return language == Language.JINJA2 || environment.prompter().isInteractive();
+      }
     };
   }
 
@@ -316,7 +322,7 @@ public final class Wiring {
     };
   }
 
-  /** As in Ansible, a task that asks continues without a terminal. */
+  /** A task of Ansible content that asks continues without a terminal. */
   private static String askUser(ProcessEnvironment environment, String text, boolean hidden) {
     Optional<String> answer =
         hidden

@@ -182,7 +182,9 @@ public final class ClusterTaskRun {
               .because(ResultCause.Kind.OTHER_HOST));
     } else if (!asked.attempts().isEmpty()) {
       try {
-        choice.warnings(asked.calls().size()).forEach(context.events()::warn);
+        if (asked.calls().size() > 1) {
+          choice.checkRunOnce();
+        }
         ClusterCall.run(
             module,
             asked.attempts().stream().map(HostAttempt::caller).toList(),

@@ -1,10 +1,12 @@
 package dev.plumb.engine.handler;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.project.playbook.Inherited;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.value.Value;
 import java.util.HashMap;
@@ -14,9 +16,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Resolves a notification whose name several roles may define. The last one wins, because a
- * playbook can replace a role's handler on purpose. As often it is an accident, so it gets a
- * warning.
+ * Resolves a notification whose name several roles may define. The play's handler wins, and then
+ * that of the notifying role. In Ansible content the last one wins, with a warning.
  */
 final class Namesakes {
 
@@ -55,7 +56,7 @@ final class Namesakes {
     List<TaskInstance> skipped =
         called.stream().filter(each -> expressions.isSkippedWithRole(each, host)).toList();
     if (skipped.contains(winner.get()) && skipped.size() < called.size()) {
-      if (AnsibleRule.SKIPPED_ROLE_KEEPS_HANDLER.appliesTo(cause.task().language())) {
+      if (lastWins()) {
         doubts.accept(
             warning(winner.get(), "is skipped with its role, so no handler of that name runs"));
         return found;
@@ -70,10 +71,47 @@ final class Namesakes {
     if (winner.isPresent()
         && !own.isEmpty()
         && own.stream().noneMatch(found::contains)
-        && !own.stream().map(this::work).toList().contains(work(winner.get()))) {
-      doubts.accept(warning(winner.get(), "runs in place of the role's own"));
+        && !own.stream().map(this::effect).toList().contains(effect(winner.get()))) {
+      Diagnostic replaced = warning(winner.get(), "runs in place of the role's own");
+      if (lastWins()) {
+        doubts.accept(replaced);
+      } else if (role(winner.get()).isPresent()) {
+        if (!isUsedByItsRole(winner.get())) {
+          throw new BadInputException(
+              "Ambiguous handler",
+              replaced.place(),
+              "The handler at %s has the name of this role's own, and its role never notifies it. To replace the role's handler, move it to the play's \"handlers\". Otherwise write:\n    notify: \"%s : %s\""
+                  .formatted(
+                      winner.get().task().location().place(),
+                      cause.task().location().role().orElseThrow().name(),
+                      name));
+        }
+        return among(
+            handlers.stream()
+                .filter(
+                    each -> !called.contains(each) || own.contains(each) || role(each).isEmpty())
+                .toList());
+      }
     }
     return found;
+  }
+
+  private boolean lastWins() {
+    return AnsibleRule.SKIPPED_ROLE_KEEPS_HANDLER.appliesTo(cause.task().language());
+  }
+
+  /** A handler that its role has no use for may be meant to replace another. */
+  private boolean isUsedByItsRole(TaskInstance handler) {
+    return handler.isAddedDuringRun()
+        || cause
+            .play()
+            .writtenTasks()
+            .filter(task -> task.location().role().map(Role::folder).equals(role(handler)))
+            .anyMatch(task ->
+                task.include().isPresent()
+                    || task.notifies().stream()
+                        .map(Value::toString)
+                        .anyMatch(each -> each.endsWith(name) || each.contains("{")));
   }
 
   private List<TaskInstance> among(List<TaskInstance> candidates) {
@@ -90,6 +128,19 @@ final class Namesakes {
 
   private static Optional<String> role(TaskInstance instance) {
     return instance.task().location().role().map(Role::folder);
+  }
+
+  /** Returns what is equal for two handlers of which one can stand for the other. */
+  private List<Object> effect(TaskInstance handler) {
+    Inherited all = handler.task().inherited();
+    List<Object> keywords =
+        List.of(
+            all.when(),
+            all.become().user(),
+            all.environment(),
+            all.options().delegateTo(),
+            all.notifies());
+    return List.of(work(handler), lastWins() ? "" : keywords.toString());
   }
 
   /** Returns the values of the arguments, whatever their order, form and aliases. */

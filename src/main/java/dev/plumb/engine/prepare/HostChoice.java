@@ -1,14 +1,12 @@
 package dev.plumb.engine.prepare;
 
-import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.internal.IndependentHosts;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.project.playbook.Task;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Decides whether the keywords that choose hosts hold for the module of a task. */
 public record HostChoice(PlumbModule<?, ?> module, Task task) {
@@ -24,34 +22,31 @@ public record HostChoice(PlumbModule<?, ?> module, Task task) {
     return needsAllMembers() || module instanceof RunsDaemon;
   }
 
-  /** Released playbooks rely on a cluster module reaching all hosts in spite of the keyword. */
   public boolean obeysRunOnce() {
-    return isDelegated()
+    return task.inherited().options().delegateTo().isPresent()
         ? !needsAllMembers()
         : !keepsHostsTogether() && AnsibleRule.DOCKER_OBJECTS_RUN_ONCE.appliesTo(task.language());
   }
 
-  /** Returns a warning for each keyword that the task has in vain. */
-  public List<Diagnostic> warnings(int hosts) {
-    List<Diagnostic> warnings = new ArrayList<>();
-    if (isDelegated() && needsAllMembers()) {
-      warnings.add(ignored("\"delegate_to\" or a local connection"));
+  /** Refuses {@code run_once} on several hosts if the module must reach them all. */
+  public void checkRunOnce() {
+    if (task.inherited().options().runOnce() && !obeysRunOnce()) {
+      throw refusal("\"run_once\"");
     }
-    if (task.inherited().options().runOnce() && hosts > 1 && !obeysRunOnce()) {
-      warnings.add(ignored("\"run_once\""));
-    }
-    return warnings;
   }
 
-  private boolean isDelegated() {
-    return task.inherited().options().delegateTo().isPresent();
+  /** Refuses another host than the task's own if the module must see each member. */
+  void checkDelegate() {
+    if (needsAllMembers()) {
+      throw refusal("\"delegate_to\" or a local connection");
+    }
   }
 
-  private Diagnostic ignored(String keyword) {
-    return Diagnostic.warning(
-        "Keyword ignored",
+  private BadInputException refusal(String keyword) {
+    return new BadInputException(
+        "Keyword not possible",
         task.location().place(),
-        "%s plans for all hosts of its task together, and acts on them in spite of %s. Remove the keyword, and choose the hosts with \"hosts\" or \"when\"."
+        "%s plans for all hosts of its task together, so it cannot have %s. Remove the keyword from the task or its block, and choose the hosts with \"hosts\" or \"when\"."
             .formatted(module.name(), keyword));
   }
 }

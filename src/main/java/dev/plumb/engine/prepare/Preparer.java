@@ -2,6 +2,7 @@ package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.HostDependence;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -69,10 +71,12 @@ public final class Preparer {
   private final ProbeOptions probes;
   private final boolean predicts;
   private final boolean repairs;
+  private final Predicate<Language> lacksTerminal;
 
   /**
    * @param predicts whether changes must be known before they are made: in a check, or with a guard
    * @param repairs whether each task is checked before it is applied
+   * @param lacksTerminal whether the run would ask a question that nobody can answer
    */
   public Preparer(
       RunVars run,
@@ -84,7 +88,9 @@ public final class Preparer {
       ConnectionOptions connection,
       ProbeOptions probes,
       boolean predicts,
-      boolean repairs) {
+      boolean repairs,
+      Predicate<Language> lacksTerminal) {
+    this.lacksTerminal = lacksTerminal;
     this.probes = probes;
     this.repairs = repairs;
     this.predicts = predicts;
@@ -121,7 +127,8 @@ public final class Preparer {
         connection,
         probes,
         predicts,
-        repairs);
+        repairs,
+        lacksTerminal);
   }
 
   /** Prepares a call once more, with the variables that its host has now. */
@@ -320,13 +327,6 @@ public final class Preparer {
                 : Optional.empty());
   }
 
-  /** Returns whether a task acts on its own hosts in spite of {@code delegate_to}. */
-  public boolean ignoresDelegate(TaskInstance instance) {
-    return clusterModule(instance)
-        .filter(module -> new HostChoice(module, instance.task()).needsAllMembers())
-        .isPresent();
-  }
-
   /** One task on one host. */
   private final class Preparation {
 
@@ -479,6 +479,12 @@ public final class Preparer {
         Map<String, Value> local,
         HostScope scope) {
       PlumbModule<S, T> module = entry.module();
+      if (task.has(ModuleTrait.ASKS_USER) && lacksTerminal.test(task.language())) {
+        throw new BadInputException(
+            "No terminal to ask on",
+            task.location().module(),
+            "This task waits for an answer, but the run has no terminal. To confirm with -e confirmed=true instead, add to the task:\n    when: \"!bool(confirmed!false)\"");
+      }
       CommandLimits limits = new CommandLimits(task, templates, redaction, scope, host);
       Optional<Value.Text> delegateName =
           task.inherited().options().delegateTo().flatMap(written -> delegateName(written, scope));
@@ -487,7 +493,8 @@ public final class Preparer {
       Optional<HostName> delegate =
           delegateName
               .map(name -> delegate(name, scope))
-              .filter(other -> !other.equals(host.host()) && !ignoresDelegate(instance));
+              .filter(other -> !other.equals(host.host()));
+      delegate.ifPresent(_ -> new HostChoice(module, task).checkDelegate());
       DelegatedCopy implied =
           delegateName.isPresent() ? DelegatedCopy.of(task, entry.module()) : DelegatedCopy.NONE;
       if (task.has(ModuleTrait.USES_OWN_HOST) && delegate.isPresent()) {
@@ -596,7 +603,16 @@ public final class Preparer {
 
     private HostName delegate(Value.Text written, HostScope scope) {
       try {
-        HostName other = run.delegate(written.text(), written.place());
+        HostName other = run.delegate(written.text());
+        if (!other.value().equals(written.text())
+            && !AnsibleRule.PLUGIN_VARIABLES.appliesTo(task.language())
+            && task.inherited().vars().get("ansible_port").isPresent()) {
+          throw new BadInputException(
+              "Port of a local task",
+              written.place(),
+              written
+                  + " is the control machine, so \"ansible_port\" has no effect. For a tunnel, list a host with that address and port in the inventory, and delegate to it.");
+        }
         scope.delegatedTo(other);
         return other;
       } catch (IllegalArgumentException e) {

@@ -260,9 +260,8 @@ public final class TaskInstance {
     Map<String, Inherited.Binding> all = new HashMap<>(task.inherited().bindings());
     if (task.loop().isPresent()) {
       Map<String, Value> own = task.include().orElseThrow().vars().map();
-      boolean ofFile = task.innerTasks().isEmpty();
-      own.forEach(
-          (name, written) -> all.put(name, new Inherited.Binding(written, loopVars, ofFile)));
+
+      own.forEach((name, written) -> all.put(name, new Inherited.Binding(written, loopVars)));
     }
     return all;
   }

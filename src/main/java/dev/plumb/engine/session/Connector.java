@@ -1,5 +1,6 @@
 package dev.plumb.engine.session;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
 
@@ -17,5 +18,10 @@ public interface Connector {
    */
   default String ask(String text, boolean hidden) {
     return "";
+  }
+
+  /** Returns whether a task of a language can ask its question. */
+  default boolean canAsk(Language language) {
+    return true;
   }
 }

@@ -105,7 +105,6 @@ public final class TaskOutcomes {
               .inherited()
               .options()
               .delegateTo()
-              .filter(_ -> !on.context().preparer().ignoresDelegate(on.instance()))
               .flatMap(name -> on.preview(name, vars))
               .filter(name -> !(name instanceof Value.Null))
               .map(Value::toString)

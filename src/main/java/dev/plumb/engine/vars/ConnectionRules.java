@@ -25,7 +25,7 @@ public final class ConnectionRules {
    * @param accepted a regular expression
    * @param instead what to write; a full sentence
    * @param plugin the connection or become method that reads it
-   * @param always whether another value is an error even in a plumb project and with another plugin
+   * @param always whether another value is an error even with another plugin
    */
   record Rule(String name, String accepted, String instead, String plugin, boolean always) {
 

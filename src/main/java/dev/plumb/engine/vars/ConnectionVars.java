@@ -288,10 +288,9 @@ public final class ConnectionVars {
               : run.setting(rule.name())
                   .filter(_ -> inUse)
                   .flatMap(value -> rule.problem(value, Language.JINJA2));
-      if (problem.isPresent() && (rule.always() || variables.followsAnsible())) {
+      if (problem.isPresent()) {
         throw new BadInputException(problem.get());
       }
-      problem.ifPresent(_ -> variables.warnIgnored(rule.name(), rule.instead()));
     }
 
     private static BadInputException invalid(Value value, String detail) {

@@ -391,14 +391,15 @@ public final class HostScope implements Scope {
   }
 
   private Value address(HostName other) {
-    Value.Entries vars = run.varsOf(run.host(other), notYetSet);
+    Value.Entries vars = run.varsOf(run.host(other), play, notYetSet);
     return vars.get("ansible_host")
         .or(() -> vars.get("ansible_ssh_host"))
         .orElse(Value.text(other.value()));
   }
 
   private Value.Entries delegatedVars(HostName other) {
-    Map<String, Value> all = new LinkedHashMap<>(run.varsOf(run.host(other), notYetSet).map());
+    Map<String, Value> all =
+        new LinkedHashMap<>(run.varsOf(run.host(other), play, notYetSet).map());
     all.putIfAbsent("ansible_host", address(other));
     // As in Ansible, the task still runs for its own host.
     all.put("inventory_hostname", Value.text(host.host().value()));
@@ -407,7 +408,10 @@ public final class HostScope implements Scope {
 
   private Optional<Value> inventory(String name) {
     dependence.addInventoryVar(name);
-    return pick(host.inventory(), name);
+    if (run.importedFrom(play).isPresent()) {
+      dependence.addMore();
+    }
+    return pick(run.inventoryVars(host, play), name);
   }
 
   private Optional<Value> fact(String name) {
@@ -515,7 +519,7 @@ public final class HostScope implements Scope {
     if (path.equals("hostvars") && member.equals(Optional.of(LOCALHOST))) {
       // As in Ansible, it has variables even if no inventory lists it.
       HostVars local = run.host(new HostName(LOCALHOST));
-      return Value.map(Map.of(LOCALHOST, run.varsOf(local, notYetSet)));
+      return Value.map(Map.of(LOCALHOST, run.varsOf(local, play, notYetSet)));
     }
     if (!path.startsWith(HOSTVARS)
         || (member.isPresent()
@@ -541,7 +545,7 @@ public final class HostScope implements Scope {
     }
     member.ifPresent(_ -> other.get().noteAskedByOther());
     // The facts may have been gathered after the mapping was made.
-    return run.varsOf(other.get(), notYetSet);
+    return run.varsOf(other.get(), play, notYetSet);
   }
 
   @Override
@@ -574,7 +578,7 @@ public final class HostScope implements Scope {
       if (other.isPresent()) {
         // What the other scope uses is not recorded here.
         usedTaskResults = true;
-        Map<String, Value> own = run.varsOf(other.get(), notYetSet).map();
+        Map<String, Value> own = run.varsOf(other.get(), play, notYetSet).map();
         HostScope scope = new HostScope(run, other.get(), play, Optional.empty(), own, moment);
         scope.checkMode = checkMode;
         scope.varying = varying;
@@ -624,7 +628,7 @@ public final class HostScope implements Scope {
     if (play.gatherFacts()) {
       names.add(HostVars.FACTS);
     }
-    names.addAll(host.inventory().keySet());
+    names.addAll(run.inventoryVars(host, play).keySet());
     return names;
   }
 

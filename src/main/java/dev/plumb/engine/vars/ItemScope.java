@@ -48,9 +48,7 @@ record ItemScope(
       }
       return Optional.empty();
     }
-    if (binding.ofFile() && scope.buildsOnHiddenItem(binding.written())) {
-      scope.warn("of its include, and not that of the task's own loop");
-    }
+
     return Optional.of(scope);
   }
 
@@ -65,36 +63,24 @@ record ItemScope(
             .find();
   }
 
-  /** Only such a variable can be meant for the inner item, which a task can name by itself. */
-  private boolean buildsOnHiddenItem(Value written) {
-    return written instanceof Value.Text text
-        && !text.text().matches("\\$\\{[^{}]*}")
-        && namesHiddenItem(written);
-  }
-
   /** A variable that fits only the inner item is meant for that. */
   @Override
   public Optional<Value> fallback(Supplier<Value> inReader) {
     try {
-      Value value = inReader.get();
-      warnOfInnerItem();
-      return Optional.of(value);
+      return Optional.of(inReader.get());
     } catch (BadInputException _) {
       return Optional.empty();
     }
   }
 
   private void warnOfInnerItem() {
-    warn("of an inner loop, and not that of its include");
-  }
 
-  private void warn(String whose) {
     warn.accept(
         Diagnostic.warning(
             "Loop variable hidden",
             outer.lookup(name).orElseThrow().place(),
-            "In the task \"%s\", \"%s\" has the \"%s\" %s. Give the include's item another name:\n    loop_control: {loop_var: outer_item}"
-                .formatted(task.name(), name, itemVar(), whose)));
+            "In the task \"%s\", \"%s\" has the \"%s\" of an inner loop, and not that of its include. Give the include's item another name:\n    loop_control: {loop_var: outer_item}"
+                .formatted(task.name(), name, itemVar())));
   }
 
   @Override

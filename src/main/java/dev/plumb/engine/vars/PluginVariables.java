@@ -1,8 +1,7 @@
 package dev.plumb.engine.vars;
 
-import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
-import dev.plumb.diagnostic.Place;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -25,7 +24,8 @@ record PluginVariables(RunVars run, HostScope scope, Language language) {
   }
 
   /**
-   * Returns the variable of an option. In a plumb project, it warns if Ansible would take another.
+   * Returns the variable of an option. In a plumb project, it is an error if Ansible would take
+   * another.
    */
   Optional<Value> variable(PluginOption option, String plugin) {
     Optional<String> name = firstSet(option.namesInAnsible(plugin));
@@ -37,9 +37,18 @@ record PluginVariables(RunVars run, HostScope scope, Language language) {
       return inAnsible.filter(_ -> !isSetting || setting(option, plugin).isEmpty());
     }
     Optional<Value> inPlumb = firstSet(option.names()).flatMap(scope::lookupAsWritten);
-    if (inAnsible.isPresent()
-        && !inAnsible.map(Value::toString).equals(inPlumb.map(Value::toString))) {
-      warnIgnored(name.orElseThrow(), "Set only " + option.names().getFirst() + ".");
+    String own = firstSet(option.names()).orElse(option.names().getFirst());
+    String theirs = inAnsible.map(Value::toString).orElse("");
+    String ours = inPlumb.map(Value::toString).orElse("");
+    if (name.isPresent()
+        && !theirs.equals(ours)
+        && !theirs.contains(own)
+        && !ours.contains(name.get())) {
+      // The error has no place, because the line may have a password.
+      throw new BadInputException(
+          "Connection variable ignored",
+          "For %s, \"%s\" at %s would have no effect, because plumb reads \"%s\". Set only %<s."
+              .formatted(scope.host(), name.get(), inAnsible.orElseThrow().place(), own));
     }
     return inPlumb;
   }
@@ -47,16 +56,6 @@ record PluginVariables(RunVars run, HostScope scope, Language language) {
   /** Returns the value in ansible.cfg or the environment, which is weaker than the command line. */
   Optional<Value> setting(PluginOption option, String plugin) {
     return run.setting(option.namesInAnsible(plugin).getFirst());
-  }
-
-  /** The warning has no place, because the line may have a password. */
-  void warnIgnored(String name, String instead) {
-    run.warn(
-        Diagnostic.warning(
-            "Connection variable ignored",
-            Place.NONE,
-            "Ansible follows \"%s\" here, but a plumb project does not. %s"
-                .formatted(name, instead)));
   }
 
   private Optional<String> firstSet(List<String> names) {

@@ -7,6 +7,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.project.inventory.FactCache;
 import dev.plumb.project.inventory.Inventory;
+import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.PlayVariables;
 import dev.plumb.project.playbook.Playbook;
@@ -19,6 +20,7 @@ import dev.plumb.value.ControlPaths;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,8 +38,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The variables of the whole run, and the magic variables. Any thread may call it. */
 public final class RunVars {
@@ -86,11 +90,7 @@ public final class RunVars {
   private final Set<String> setByTasks = ConcurrentHashMap.newKeySet();
 
   /** What {@link #varsOf} last returned for a host. Each host may read those of all others. */
-  private record Visible(int version, List<String> unset, Value.Entries variables) {
-    boolean isFor(int currentVersion, List<String> currentlyUnset) {
-      return version == currentVersion && unset.equals(currentlyUnset);
-    }
-  }
+  private record Visible(List<Object> state, Value.Entries variables) {}
 
   private final Map<HostVars, Visible> visible = new ConcurrentHashMap<>();
 
@@ -109,6 +109,11 @@ public final class RunVars {
   /** The variables of plays whose files have changed. */
   private final Map<PlayVariables, Value.Entries> playVars =
       Collections.synchronizedMap(new IdentityHashMap<>());
+
+  /** The directories of imported playbooks that have variables, by the name of the playbook. */
+  private final Map<String, Path> imports = new ConcurrentHashMap<>();
+
+  private volatile Function<Path, Inventory> ofImport = _ -> inventory();
 
   private volatile Inventory inventory;
   private volatile ControlPaths paths = ControlPaths.LOCAL;
@@ -181,6 +186,36 @@ public final class RunVars {
         play.handlers().forEach(task -> addNames(variablesSetBy(task)));
       }
     }
+  }
+
+  /** Gives imported plays the {@code group_vars} and {@code host_vars} beside their playbook. */
+  public void importsFrom(LiveInventory live, List<Playbook> playbooks) {
+    ofImport = live::beside;
+    for (Playbook playbook : playbooks) {
+      for (Play play : playbook.plays()) {
+        String file = play.place().source().name();
+        Path folder = Path.of(file).resolveSibling("");
+        if (!folder.equals(Path.of(playbook.file()).resolveSibling(""))
+            && Stream.of("group_vars", "host_vars")
+                .map(folder::resolve)
+                .anyMatch(Files::isDirectory)) {
+          imports.put(file, folder);
+          live.beside(folder);
+        }
+      }
+    }
+  }
+
+  /** Returns the directory of a play that is imported and has variables beside it. */
+  public Optional<Path> importedFrom(Play play) {
+    return Optional.ofNullable(imports.get(play.place().source().name()));
+  }
+
+  /** Returns the variables that the inventory gives a host in a play. */
+  Map<String, Value> inventoryVars(HostVars host, Play play) {
+    return importedFrom(play)
+        .map(folder -> ofImport.apply(folder).vars().get(host.host()))
+        .orElseGet(host::inventory);
   }
 
   public void factsSource(FactsSource source) {
@@ -276,13 +311,13 @@ public final class RunVars {
   }
 
   /** Returns the host that a task is delegated to by this name. */
-  public HostName delegate(String name, Place written) {
-    return new HostName(inventory.meansLocalhost(name, written) ? "localhost" : name);
+  public HostName delegate(String name) {
+    return new HostName(inventory.meansLocalhost(name) ? "localhost" : name);
   }
 
   /** Returns the hosts that currently match a pattern. */
   public List<HostName> matchHosts(String pattern, Place place) {
-    return inventory.match(pattern, place);
+    return pattern.isBlank() ? List.of() : inventory.match(pattern, place);
   }
 
   /** Adds names of variables that tasks set; returns whether one is new. */
@@ -467,7 +502,7 @@ public final class RunVars {
           Optional.of(Value.text(hostName.replaceFirst("\\..*", "")));
       case "groups" -> Optional.of(groups);
       case "group_names" -> Optional.of(groupsOf(host.host()));
-      case "hostvars" -> Optional.of(hostVars(notYetSet));
+      case "hostvars" -> Optional.of(hostVars(play, notYetSet));
       case "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch", "play_hosts" ->
           Optional.of(
               playHosts.isEmpty()
@@ -510,16 +545,16 @@ public final class RunVars {
   }
 
   /** Most uses need one host, so building all of them would make a loop over hosts quadratic. */
-  private Value hostVars(Predicate<String> notYetSet) {
+  private Value hostVars(Play play, Predicate<String> notYetSet) {
     List<String> unset = unset(notYetSet);
-    int version = hostVarsVersion();
+    List<Object> state = List.of(hostVarsVersion(), unset, importedFrom(play));
     Visible last = allVisible.orElse(null);
-    if (last == null || !last.isFor(version, unset)) {
+    if (last == null || !last.state().equals(state)) {
       last =
           new Visible(
-              version,
-              unset,
-              Value.lazyMap(index.hostNames(), name -> varsOf(host(new HostName(name)), unset)));
+              state,
+              Value.lazyMap(
+                  index.hostNames(), name -> varsOf(host(new HostName(name)), play, unset)));
       allVisible = Optional.of(last);
     }
     return last.variables();
@@ -536,27 +571,27 @@ public final class RunVars {
   }
 
   /** Returns the variables of a host that tasks of other hosts see. */
-  Value.Entries varsOf(HostVars host, Predicate<String> notYetSet) {
-    return varsOf(host, unset(notYetSet));
+  Value.Entries varsOf(HostVars host, Play play, Predicate<String> notYetSet) {
+    return varsOf(host, play, unset(notYetSet));
   }
 
   private List<String> unset(Predicate<String> notYetSet) {
     return setByTasks.isEmpty() ? List.of() : setByTasks.stream().filter(notYetSet).toList();
   }
 
-  private Value.Entries varsOf(HostVars host, List<String> unset) {
+  private Value.Entries varsOf(HostVars host, Play play, List<String> unset) {
     // Read before the variables, so that a change meanwhile outdates the result.
-    int version = host.version();
+    List<Object> state = List.of(host.version(), unset, importedFrom(play));
     Visible last = visible.get(host);
-    if (last == null || !last.isFor(version, unset)) {
-      last = new Visible(version, unset, collect(host, unset));
+    if (last == null || !last.state().equals(state)) {
+      last = new Visible(state, collect(host, play, unset));
       visible.put(host, last);
     }
     return last.variables();
   }
 
-  private Value.Entries collect(HostVars host, List<String> unset) {
-    Map<String, Value> all = new LinkedHashMap<>(host.inventory());
+  private Value.Entries collect(HostVars host, Play play, List<String> unset) {
+    Map<String, Value> all = new LinkedHashMap<>(inventoryVars(host, play));
     if (host.awaitsFacts()) {
       // Facts override the inventory, also those that are not gathered yet.
       all.keySet().removeIf(this::isFact);

@@ -36,7 +36,7 @@ public interface ControllerAccess {
 
   /**
    * Returns the absolute paths of the files whose names match a glob pattern, sorted. As in
-   * Ansible, only the first existing directory counts.
+   * Ansible, only the first existing directory counts, and a wildcard matches no leading dot.
    *
    * @throws IllegalArgumentException with a full sentence that describes the problem
    */

@@ -79,14 +79,11 @@ final class FileLookups {
     return around.controller().file(expanded(path, around), around.folders("files"));
   }
 
-  /** As in Ansible, the first directory with a match counts, and {@code *} skips hidden files. */
+  /** As in Ansible, the first directory with a match counts. */
   private static List<String> glob(String pattern, Surroundings around) {
-    boolean hidden = pattern.matches("(.*/)?\\.[^/]*");
+
     return around.folders("files").stream()
-        .map(folder ->
-            around.controller().matching(expanded(pattern, around), List.of(folder)).stream()
-                .filter(path -> hidden || !path.matches(".*/\\.[^/]*"))
-                .toList())
+        .map(folder -> around.controller().matching(expanded(pattern, around), List.of(folder)))
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());

@@ -86,7 +86,7 @@ final class Rendering implements TemplateHashModel {
       Optional<JinjaPlugins> plugins,
       Scope scope,
       BooleanSupplier interrupted) {
-    this(compiler, outside, plugins, scope, new WorkMeter(scope, interrupted));
+    this(compiler, outside, plugins, scope, new WorkMeter(interrupted));
   }
 
   private Rendering(

@@ -22,9 +22,6 @@ final class WorkMeter implements TemplateGuard.Meter {
   /** In one result, with everything that occurs several times counted each time. */
   static final int MAX_VALUES = 5_000_000;
 
-  /** The variable that makes the items of all filters count. Released templates may have more. */
-  private static final String LIMIT_FILTERS = "plumb_limit_filters";
-
   /**
    * So much work is finished after an interrupt too: the task in progress still evaluates its
    * result.
@@ -37,11 +34,11 @@ final class WorkMeter implements TemplateGuard.Meter {
   private long steps;
   private long values;
   private long items;
-  private final Scope scope;
+
   private final BooleanSupplier interrupted;
 
-  WorkMeter(Scope scope, BooleanSupplier interrupted) {
-    this.scope = scope;
+  WorkMeter(BooleanSupplier interrupted) {
+
     this.interrupted = interrupted;
   }
 
@@ -73,14 +70,6 @@ final class WorkMeter implements TemplateGuard.Meter {
   void visit(int count) {
     items += count;
     stopIfInterrupted();
-    if (items > MAX_STEPS
-        && scope
-            .lookup(LIMIT_FILTERS)
-            .filter(value -> value.toString().matches("(?i)true|yes"))
-            .isPresent()) {
-      throw new ExceededException(
-          "Its filters visit more than 30 million items, and " + LIMIT_FILTERS + " is set.");
-    }
   }
 
   private void stopIfInterrupted() {

@@ -267,14 +267,8 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   }
 
   private List<Diagnostic> ignoredVariables(Path folder, FolderUse origin) {
-    List<String> ignored =
-        switch (origin) {
-          case PLAYBOOK -> runsVarsPlugins() ? List.of() : List.of(VarsPlugins.DIRECTORY);
-          case IMPORT -> List.of(VarsPlugins.DIRECTORY, "group_vars", "host_vars");
-          case ROLE -> List.of(VarsPlugins.DIRECTORY);
-        };
-    return ignored.stream()
-        .map(folder::resolve)
+    return Stream.of(folder.resolve(VarsPlugins.DIRECTORY))
+        .filter(_ -> origin != FolderUse.PLAYBOOK || !runsVarsPlugins())
         .filter(Files::isDirectory)
         .filter(directory -> language(directory) == Language.JINJA2)
         .map(directory ->

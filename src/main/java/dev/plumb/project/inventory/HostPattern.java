@@ -3,8 +3,10 @@ package dev.plumb.project.inventory;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.HostName;
 import dev.plumb.value.PythonPattern;
@@ -43,7 +45,8 @@ final class HostPattern {
   private final Optional<Consumer<Diagnostic>> warnings;
 
   /**
-   * @param warnings receives what matches no host; without it, that is an error
+   * @param warnings receives what matches no host, and errors for certain mistakes; without it,
+   *     both are thrown
    */
   HostPattern(Inventory inventory, Place place, Optional<Consumer<Diagnostic>> warnings) {
     this.inventory = inventory;
@@ -72,25 +75,30 @@ final class HostPattern {
     boolean anyIn = false;
     for (String term : terms(pattern)) {
       if (term.startsWith("!")) {
-        out.addAll(matchTerm(term.substring(1), pattern));
+        out.addAll(matchTerm(term.substring(1), pattern, true));
       } else if (term.startsWith("&")) {
-        also.add(matchTerm(term.substring(1), pattern));
+        also.add(matchTerm(term.substring(1), pattern, false));
       } else {
         anyIn = true;
-        in.addAll(matchTerm(term, pattern));
+        in.addAll(matchTerm(term, pattern, false));
       }
     }
-    // An empty limit restricts nothing, but a play whose list is empty must not run everywhere.
-    if (!anyIn && !(warnings.isPresent() && terms(pattern).isEmpty())) {
+    if (!anyIn && pattern.matches("(?s)\\s*([,:].*)?")) {
+      report(
+          Diagnostic.error(
+              "Empty host pattern",
+              place,
+              "The pattern \"%s\" selects no host by name, perhaps because a variable is empty. Name hosts or groups, or write \"all\"."
+                  .formatted(pattern)));
+      return List.of();
+    }
+    if (!anyIn) {
       in.addAll(inventory.hosts());
     }
     also.forEach(in::retainAll);
     in.removeAll(out);
     if (in.isEmpty()) {
-      reportNoMatch(
-          ProblemKind.PLAY_WITHOUT_HOSTS.summary(),
-          pattern,
-          "No host in the inventory matches the pattern \"" + pattern + "\".");
+      report(Inventory.withoutHosts(pattern, place));
     }
     return List.copyOf(in);
   }
@@ -123,7 +131,7 @@ final class HostPattern {
     return terms.stream();
   }
 
-  private Set<HostName> matchTerm(String term, String pattern) {
+  private Set<HostName> matchTerm(String term, String pattern, boolean excludes) {
     if (inventory.groups().containsKey(term)) {
       return new LinkedHashSet<>(inventory.groups().getOrDefault(term, List.of()));
     }
@@ -136,20 +144,27 @@ final class HostPattern {
     if (term.startsWith("~")) {
       return matchingNames(regex(term.substring(1)));
     }
-    if (term.equals(LOCALHOST.value()) || inventory.meansLocalhost(term, place)) {
+    if (term.equals(LOCALHOST.value()) || inventory.meansLocalhost(term)) {
       return Set.of(LOCALHOST);
     }
     Matcher subscript = SUBSCRIPT.matcher(term);
     if (subscript.matches()) {
-      return slice(List.copyOf(matchTerm(subscript.group(1), pattern)), subscript);
+      return slice(List.copyOf(matchTerm(subscript.group(1), pattern, excludes)), subscript);
     }
     if (!Wildcards.areIn(term)) {
-      reportUnknown(term, pattern);
+      reportUnknown(term, pattern, excludes);
       return Set.of();
     }
     try {
       Pattern wildcards = Wildcards.compile(term);
-      return matchingNames(name -> BoundedRegex.matcher(wildcards, name).matches());
+      Predicate<String> matches = name -> BoundedRegex.matcher(wildcards, name).matches();
+      if (excludes && term.matches("[\\w-]+\\*") && names().stream().noneMatch(matches)) {
+        List<String> stems =
+            names().stream().map(name -> name.replaceFirst("[-_]?[\\d.].*", "")).toList();
+        Misspelling.of(term.replaceFirst("[-_]?\\*", ""), stems, false)
+            .ifPresent(meant -> reportMisspelt(term, meant + "*", pattern));
+      }
+      return matchingNames(matches);
     } catch (PatternSyntaxException e) {
       throw new BadInputException(
           "Invalid host pattern",
@@ -209,25 +224,54 @@ final class HostPattern {
     return index < 0 ? size + index : index;
   }
 
-  private void reportUnknown(String term, String pattern) {
+  private Set<String> names() {
     Set<String> known = new TreeSet<>(inventory.groups().keySet());
     inventory.hosts().forEach(host -> known.add(host.value()));
-    String within = term.equals(pattern) ? "" : ", which the pattern \"" + pattern + "\" refers to";
-    reportNoMatch(
-        ProblemKind.NO_HOST_MATCHES.summary(),
-        term,
-        "The inventory has no host or group \"%s\"%s. Its groups are %s.%s"
-            .formatted(
-                term,
-                within,
-                String.join(", ", inventory.groups().keySet()),
-                DidYouMean.suggestion(term, known)));
+    return known;
   }
 
-  /** The context of the warning is the name or pattern, by which reports fold such warnings. */
-  private void reportNoMatch(String summary, String unmatched, String detail) {
+  private void reportUnknown(String term, String pattern, boolean excludes) {
+    Set<String> known = names();
+    Optional<String> meant =
+        Misspelling.of(term, known, excludes)
+            .filter(_ -> excludes || place.language() != Language.JINJA2);
+    if (meant.isPresent()) {
+      reportMisspelt(term, meant.get(), pattern);
+      return;
+    }
+    String within = term.equals(pattern) ? "" : ", which the pattern \"" + pattern + "\" refers to";
+    report(
+        Diagnostic.warning(
+                ProblemKind.NO_HOST_MATCHES.summary(),
+                place,
+                "The inventory has no host or group \"%s\"%s. Its groups are %s.%s"
+                    .formatted(
+                        term,
+                        within,
+                        String.join(", ", inventory.groups().keySet()),
+                        DidYouMean.suggestion(term, known)))
+            .withContext('"' + term + '"'));
+  }
+
+  private void reportMisspelt(String term, String meant, String pattern) {
+    String line =
+        pattern.replaceAll(
+            "(?<![\\w.-])" + Pattern.quote(term) + "(?![\\w.-])", Matcher.quoteReplacement(meant));
+    if (place.known() && !place.source().name().equals(SourceText.COMMAND_LINE)) {
+      line = (line.matches("\\w.*") ? "hosts: %s" : "hosts: \"%s\"").formatted(line);
+    }
+    report(
+        Diagnostic.error(
+            ProblemKind.NO_HOST_MATCHES.summary(),
+            place,
+            "The inventory has no host or group \"%s\". If only other inventories have it, declare it as an empty group. Otherwise write:\n    %s"
+                .formatted(term, line)));
+  }
+
+  private void report(Diagnostic problem) {
+    String summary = problem.isError() ? problem.summary() : ProblemKind.NO_HOST_MATCHES.summary();
     warnings
-        .orElseThrow(() -> new BadInputException("No host matches", place, detail))
-        .accept(Diagnostic.warning(summary, place, detail).withContext('"' + unmatched + '"'));
+        .orElseThrow(() -> new BadInputException(summary, place, problem.detail()))
+        .accept(problem);
   }
 }

@@ -2,8 +2,8 @@ package dev.plumb.project.inventory;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -41,21 +41,25 @@ public record Inventory(
   /**
    * Returns the hosts that match a pattern, which may be none.
    *
-   * @param warnings receives each name that the inventory does not have
+   * @param warnings receives each name that the inventory does not have; as an error if it is
+   *     misspelt
    * @throws BadInputException when the pattern is invalid
    */
   public List<HostName> match(String pattern, Place place, Consumer<Diagnostic> warnings) {
     return new HostPattern(this, place, Optional.of(warnings)).match(pattern);
   }
 
-  /**
-   * Returns whether a name means the implicit {@code localhost}: in Ansible content, a loopback
-   * address that the inventory does not list.
-   */
-  public boolean meansLocalhost(String name, Place written) {
-    return written.language() == Language.JINJA2
-        && isLoopback(name)
-        && !vars.containsKey(new HostName(name));
+  /** Returns the warning of a pattern without hosts. Reports fold these by their context. */
+  public static Diagnostic withoutHosts(String pattern, Place place) {
+    String quoted = '"' + pattern + '"';
+    String detail = "No host in the inventory matches the pattern " + quoted + ".";
+    return Diagnostic.warning(ProblemKind.PLAY_WITHOUT_HOSTS.summary(), place, detail)
+        .withContext(quoted);
+  }
+
+  /** Returns whether a name is a loopback address that the inventory does not list. */
+  public boolean meansLocalhost(String name) {
+    return isLoopback(name) && !vars.containsKey(new HostName(name));
   }
 
   /** Returns whether a name is one that Ansible has for the control machine. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** Formats an inventory for users and other programs. */
 public final class InventoryListing {
@@ -24,8 +25,10 @@ public final class InventoryListing {
     return inventory;
   }
 
-  /** Returns the format of {@code ansible-inventory --list}. */
-  public Value list() {
+  /**
+   * Returns the format of {@code ansible-inventory --list}, with each host's variables as shown.
+   */
+  public Value list(UnaryOperator<Value> shown) {
     Map<String, Value> listed = new TreeMap<>();
     for (String name : tree.names()) {
       GroupTree.Group group = tree.group(name);
@@ -44,7 +47,7 @@ public final class InventoryListing {
     for (HostName host : inventory.hosts()) {
       Map<String, Value> vars = vars(host);
       if (!vars.isEmpty()) {
-        hosts.put(host.value(), Value.map(vars));
+        hosts.put(host.value(), shown.apply(Value.map(vars)));
       }
     }
     listed.put("_meta", Value.map(Map.of("hostvars", Value.map(hosts))));

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The current inventory of a run: includes hosts and groups that tasks added and can be reloaded.
@@ -28,6 +30,7 @@ public final class LiveInventory {
   private InventoryLoader.Sources read;
   private Inventory current;
   private UnaryOperator<Inventory> view = UnaryOperator.identity();
+  private final Map<Path, Inventory> ofImports = new ConcurrentHashMap<>();
 
   /**
    * @param listed whether the sources had the host already
@@ -47,11 +50,27 @@ public final class LiveInventory {
   public LiveInventory seenThrough(UnaryOperator<Inventory> other) {
     view = other;
     current = view.apply(current);
+    ofImports.clear();
     return this;
   }
 
   public Inventory current() {
     return current;
+  }
+
+  /** Returns it with the variables beside an imported playbook. Any thread may call it. */
+  public Inventory beside(Path folder) {
+    return ofImports.computeIfAbsent(
+        folder,
+        _ -> {
+          synchronized (this) {
+            return view.apply(loader.assemble(read, folders(Optional.of(folder))));
+          }
+        });
+  }
+
+  private List<Path> folders(Optional<Path> imported) {
+    return Stream.concat(playbookFolders.stream(), imported.stream()).toList();
   }
 
   /** Returns the warnings of the first reading. */
@@ -93,6 +112,7 @@ public final class LiveInventory {
       apply(added);
     }
     current = view.apply(loader.assemble(read, playbookFolders));
+    ofImports.clear();
     return current;
   }
 
@@ -109,6 +129,7 @@ public final class LiveInventory {
         .filter(added -> !added.listed() || hosts.contains(added.host()))
         .forEach(this::apply);
     current = view.apply(loader.assemble(read, playbookFolders));
+    ofImports.clear();
     return current;
   }
 
@@ -140,12 +161,12 @@ public final class LiveInventory {
   }
 
   /** Returns the variables of a host by their source, the weakest first. */
-  public List<Map<String, Value>> layers(HostName host) {
+  public List<Map<String, Value>> layers(HostName host, Optional<Path> imported) {
     List<Map<String, Value>> all = new ArrayList<>();
     Inventory _ =
         loader.assemble(
             read,
-            playbookFolders,
+            folders(imported),
             (each, layers) -> all.addAll(each.equals(host) ? layers : List.of()),
             _ -> {});
     return all;

@@ -52,8 +52,8 @@ final class VarsFolder {
             .filter(Objects::nonNull)
             .toList();
     for (int i = 0; i < paths.size(); i++) {
-      if (i > 0) {
-        warnIgnoredByAnsible(paths.get(i), "it finds %s first".formatted(paths.getFirst()));
+      if (i > 0 && isIgnored(paths.get(i), paths.getFirst() + " comes first")) {
+        continue;
       }
       read(
           paths.get(i),
@@ -65,16 +65,18 @@ final class VarsFolder {
     return vars;
   }
 
-  /** Projects may rely on these files, so they are still read. */
-  private void warnIgnoredByAnsible(Path path, String reason) {
-    if (rules.language(path) == Language.JINJA2 && warned.add(path)) {
+  /** Returns whether what Ansible skips is skipped, which it is in Ansible content. */
+  private boolean isIgnored(Path path, String reason) {
+    boolean ignored = rules.language(path) == Language.JINJA2;
+    if (ignored && warned.add(path)) {
       problems.add(
           Diagnostic.warning(
-              "Variables that Ansible ignores",
+              "Variables not read",
               Place.NONE,
-              "plumb reads %s, but Ansible does not, because %s. Delete it, or move its variables to a file that both read."
+              "As in Ansible, %s is not read, because %s. Delete it, or move its variables."
                   .formatted(path, reason)));
     }
+    return ignored;
   }
 
   private void read(Path path, Consumer<Map<String, Value>> vars) {
@@ -82,8 +84,11 @@ final class VarsFolder {
       list(path)
           .forEach((name, inner) -> {
             boolean isFolder = Files.isDirectory(inner);
-            if (isFolder && (name.contains(".") || name.endsWith("~")) && hasVarsFile(inner)) {
-              warnIgnoredByAnsible(inner, "the directory's name has a dot or ends with ~");
+            if (isFolder
+                && (name.contains(".") || name.endsWith("~"))
+                && hasVarsFile(inner)
+                && isIgnored(inner, "the directory's name has a dot or ends with ~")) {
+              return;
             }
             if (isFolder || isVarsFile(name)) {
               read(inner, vars);

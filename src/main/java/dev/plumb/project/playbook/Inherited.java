@@ -51,9 +51,8 @@ public record Inherited(
    * A variable of a looped include, with the loop's variables that its templates mean.
    *
    * @param written tells it from a variable of that name which overrides it
-   * @param ofFile false for a block, whose author sees the inner loop
    */
-  public record Binding(Value written, Map<String, Value> loopVars, boolean ofFile) {}
+  public record Binding(Value written, Map<String, Value> loopVars) {}
 
   /** No keywords. */
   public static final Inherited NONE = ofTags(Set.of());

@@ -35,7 +35,7 @@ class AnsibleInventoryTest {
         Stream.of(sources.split("\\+"))
             .map(source -> source.contains(",") ? source : FOLDER.resolve(source).toString())
             .toList();
-    Value ours = new InventoryLoader().listing(paths, List.of()).list();
+    Value ours = new InventoryLoader().listing(paths, List.of()).list(vars -> vars);
     assertThat(JsonReader.read(JsonWriter.readable(ours)))
         .isEqualTo(JsonReader.read(Files.readString(RECORDED.resolve(file(sources)))));
   }

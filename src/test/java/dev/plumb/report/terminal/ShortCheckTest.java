@@ -95,7 +95,7 @@ class ShortCheckTest {
   @Test
   void warnsOfAllUnmatchedPatternsInOneLine() throws IOException {
     given(
-        "- {hosts: 'all:!old', tasks: []}\n- {hosts: db, tasks: []}\n- {hosts: localhots, tasks: []}\n");
+        "- {hosts: 'all:!old', tasks: []}\n- {hosts: db, tasks: []}\n- {hosts: localhost2, tasks: []}\n");
 
     assertThat(run("check").lines().filter(line -> line.contains("Warning")))
         .singleElement()

@@ -75,7 +75,7 @@ public final class ControllerFunctions {
               "fileglob(patterns)",
               "Returns the sorted paths of the files on the control machine whose names match a"
                   + " glob pattern. Searches as file does, but only in the first directory that"
-                  + " exists.",
+                  + " exists. A wildcard does not match the leading dot of a hidden file.",
               "fileglob('conf.d/*.conf')",
               "",
               (args, caller) ->

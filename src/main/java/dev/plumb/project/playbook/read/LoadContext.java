@@ -8,6 +8,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.project.playbook.EarlyRead;
 import dev.plumb.project.playbook.Include;
+import dev.plumb.project.playbook.PlaybookKeywords;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.ControlPaths;
@@ -216,6 +217,7 @@ final class LoadContext {
       known =
           YamlReader.readFile(
               file, file.toString(), asked, found, decryption, layout.language(file));
+      known.filter(value -> value.place().source().isHidden()).ifPresent(this::registerSecrets);
       problems.addAll(found.all());
       if (found.all().isEmpty()) {
         parsed.put(file, new Parsed(state, known));
@@ -315,5 +317,32 @@ final class LoadContext {
   boolean isFirstFolder(Path folder) {
     return openFiles.isEmpty()
         || folder.toAbsolutePath().normalize().equals(openFiles.getLast().getParent());
+  }
+
+  /**
+   * Registers the variables and arguments in encrypted plays or tasks. Keywords, and the arguments
+   * by which a report names a task's subject, stay readable.
+   */
+  private void registerSecrets(Value list) {
+    for (Value item : list instanceof Value.Items items ? items.list() : List.<Value>of()) {
+      (item instanceof Value.Entries entries ? entries : Value.Entries.EMPTY)
+          .map()
+          .forEach((key, value) -> {
+            if (key.matches("(pre_|post_)?tasks|handlers|roles|block|rescue|always")) {
+              registerSecrets(value);
+            } else if (key.matches("vars|environment|loop|with_\\w+|(.*\\.)?set_fact")) {
+              decryption.registerSecrets(value);
+            } else if (key.matches("args|(local_)?action|module_defaults")
+                || !(PlaybookKeywords.NAMES.contains(key)
+                    || key.matches("(.*\\.)?(meta|include_\\w+|import_\\w+)|role"))) {
+              (value instanceof Value.Entries args ? args.map() : Map.of("", value))
+                  .forEach((name, argument) -> {
+                    if (!name.matches("name|path|dest|src|state|mode|owner|group")) {
+                      decryption.registerSecrets(argument);
+                    }
+                  });
+            }
+          });
+    }
   }
 }
