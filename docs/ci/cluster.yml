@@ -26,7 +26,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/plumb
         with:
-          command: lint site.yml --fail-on-rule misspelt-variable --fail-on-rule invalid-setting
+          command: lint site.yml
           repository: ${{ env.PLUMB_REPOSITORY }}
           revision: ${{ env.PLUMB_REVISION }}
           archive: ${{ env.PLUMB_ARCHIVE }}

@@ -22,12 +22,8 @@ public record Misreading(Trap trap, int line, int column, String meant) {
     DEFAULT_TAKES_CONDITION,
     /** The same for {@code port!80 + 1}, {@code name!"a"?upper_case} and {@code a!b && c}. */
     DEFAULT_TAKES_CALCULATION,
-    /** {@code tls!other?then(443, 80)}, of which both readings are usual. */
-    DEFAULT_MAY_TAKE_BUILT_IN,
     /** {@code <#if all || count > 2>} ends at its first {@code >}. */
-    COMPARISON_ENDS_TAG,
-    /** See {@link FirstDirective}. */
-    INDENTATION_STAYS
+    COMPARISON_ENDS_TAG
   }
 
   private static final Pattern REST_OF_TAG = Pattern.compile("=? *[\\w.?]+[^<>\\n]{0,200}>");
@@ -35,7 +31,7 @@ public record Misreading(Trap trap, int line, int column, String meant) {
   /** Without a space before it, a redirection such as {@code 2>/dev/null} is more likely. */
   private static final Pattern NUMBER = Pattern.compile("=? *\\d+ *>(?! ?[/&$])");
 
-  /** Returns those of a template that has just been parsed, but for its indentation. */
+  /** Returns those of a template that has just been parsed. */
   public static List<Misreading> in(Template template) {
     List<Misreading> found = new ArrayList<>();
     if (template.getRootTreeNode() != null) {
@@ -84,10 +80,7 @@ public record Misreading(Trap trap, int line, int column, String meant) {
         // In "a!b && c", the whole default can be meant.
         isCondition(fallback) && target.isLiteral()
             ? Trap.DEFAULT_TAKES_CONDITION
-            // A built-in of a constant can only be meant for the result.
-            : isOperation(fallback) || target.isLiteral()
-                ? Trap.DEFAULT_TAKES_CALCULATION
-                : Trap.DEFAULT_MAY_TAKE_BUILT_IN;
+            : Trap.DEFAULT_TAKES_CALCULATION;
     String operand = (hasBuiltIn ? target : first).getCanonicalForm();
     String whole = fallback.getCanonicalForm();
     return Optional.of(

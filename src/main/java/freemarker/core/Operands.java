@@ -2,6 +2,7 @@ package freemarker.core;
 
 import freemarker.template.SimpleNumber;
 import freemarker.template.SimpleScalar;
+import freemarker.template.SimpleSequence;
 import freemarker.template.TemplateBooleanModel;
 import freemarker.template.TemplateHashModel;
 import freemarker.template.TemplateMethodModelEx;
@@ -11,6 +12,7 @@ import freemarker.template.TemplateNumberModel;
 import freemarker.template.TemplateScalarModel;
 import freemarker.template.TemplateSequenceModel;
 import java.lang.reflect.Field;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +32,8 @@ public final class Operands {
     /** Precedes the insertion of a value into a text. */
     void inserted(@Nullable TemplateModel value);
 
-    /** Precedes {@code ?c}. */
-    void formatted(Operand operand);
+    /** Precedes {@code ?c}. Returns the digits to write for a number, if not the usual ones. */
+    Optional<String> formatted(Operand operand);
 
     /** Follows a search that has found nothing. */
     void notFound(Operand list, TemplateModel sought);
@@ -123,6 +125,22 @@ public final class Operands {
         .contains(builtIn.key)) {
       hideFunction(builtIn, BuiltIn.class, "target");
     }
+    if (builtIn.key.equals("join")) {
+      Expression list = builtIn.target;
+      builtIn.target =
+          new ObservedExpression(
+              list,
+              environment -> {
+                TemplateModel value = list.eval(environment);
+                observer(environment).inserted(value);
+                if (value instanceof SimpleSequence items) {
+                  for (int i = 0; i < items.size(); i++) {
+                    observer(environment).inserted(items.get(i));
+                  }
+                }
+                return value;
+              });
+    }
     if (builtIn.key.equals("c")) {
       Expression target = builtIn.target;
       builtIn.target =
@@ -130,10 +148,23 @@ public final class Operands {
               target,
               environment -> {
                 TemplateModel value = target.eval(environment);
-                observer(environment).formatted(new Operand(target, value));
-                return value;
+                Optional<String> digits =
+                    observer(environment).formatted(new Operand(target, value));
+                return digits.isPresent() ? new SimpleNumber(asWritten(digits.get())) : value;
               });
     }
+  }
+
+  /** FreeMarker strips the zeros of a decimal number before it prints it. */
+  private static Number asWritten(String digits) {
+    return new BigDecimal(digits) {
+      private static final long serialVersionUID = 1L;
+
+      @Override
+      public BigDecimal stripTrailingZeros() {
+        return this;
+      }
+    };
   }
 
   /** Makes a name undefined where only a function has it. */

@@ -305,6 +305,7 @@ class ArchitectureTest {
           row(
               "engine.files",
               "Files of the control machine that tasks name",
+              "language.dialect",
               "project.playbook",
               "remote",
               "value",

@@ -49,7 +49,7 @@ final class HelpText {
           new Group(
               "Runs",
               false,
-              "--start-at-task --step --force-handlers --no-lookahead --no-safe --allow-older --settle --keep-undo --strict-templates"),
+              "--start-at-task --step --force-handlers --no-lookahead --no-safe --allow-older --settle --keep-undo"),
           new Group(
               "Output",
               false,

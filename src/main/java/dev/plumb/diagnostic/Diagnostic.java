@@ -50,6 +50,11 @@ public record Diagnostic(
     return new Diagnostic(Severity.WARNING, summary, place, context, detail);
   }
 
+  /** Returns the problem without the lines around its place. */
+  public Diagnostic withoutText() {
+    return new Diagnostic(severity, summary, place.withoutText(), context, detail);
+  }
+
   public Diagnostic withDetail(String text) {
     return new Diagnostic(severity, summary, place, context, text);
   }

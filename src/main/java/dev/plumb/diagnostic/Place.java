@@ -1,5 +1,7 @@
 package dev.plumb.diagnostic;
 
+import java.util.List;
+
 /**
  * A place in a source text. Lines and columns start at 1; {@code length} is the number of
  * characters or 0 if it is unknown.
@@ -21,6 +23,13 @@ public record Place(SourceText source, int line, int column, int length) {
   /** Returns the language of a template or condition that is written here. */
   public Language language() {
     return source.language();
+  }
+
+  /** Returns the line of the source from this column on. */
+  public String restOfLine() {
+    List<String> lines = source.lines();
+    String text = known() && line <= lines.size() ? lines.get(line - 1) : "";
+    return text.substring(Math.clamp(column - 1, 0, text.length()));
   }
 
   public boolean known() {

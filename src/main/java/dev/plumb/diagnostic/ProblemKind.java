@@ -34,24 +34,6 @@ public enum ProblemKind {
   FACTS_MISSING("Facts of another host are missing"),
   /** Plugins of Ansible that plumb never runs. */
   PLUGINS_NOT_RUN("Plugins of Ansible not run"),
-  /** A default of FreeMarker that takes a comparison or a logical operator. */
-  DEFAULT_IN_CONDITION("Default takes the rest of the condition"),
-  /** The same for an arithmetic operator. */
-  DEFAULT_IN_CALCULATION("Default takes the rest of the calculation"),
-  /** A directive that ends at the operator of a comparison. */
-  COMPARISON_IN_TAG("Comparison ends the directive"),
-  /** The indentation of a template's first directive. */
-  STRAY_INDENTATION("Indentation of a directive stays"),
-  /** A value that its file's format reads in another way than it looks. */
-  MISREAD_VALUE("Value is not read as it is written"),
-  /** An operator that has another meaning than its author expects. */
-  MIXED_OPERANDS("Operator has another meaning"),
-  /** A shell's variable that a template replaces. */
-  SHELL_VARIABLE("Variable of the shell is replaced"),
-  /** Code in another syntax than that of its template. */
-  UNRENDERED_CODE("Code is written as text"),
-  /** A reference to a group that reaches a result as it is. */
-  LITERAL_REFERENCE("Reference is written as text"),
   /** A task that Ansible's module runs in place of the built-in one. */
   RUN_BY_ORIGINAL("Task needs Ansible's module"),
   /** A daemon whose former files were restored in its own task. */

@@ -216,7 +216,9 @@ public final class Engine implements RunExecutor {
     playbooks.forEach(book -> book.plays().forEach(play -> redaction.registerName(play.name())));
     RunParts parts = new RunParts(options, hooks, redaction, interruption, clock, clock.instant());
     RunVars vars = parts.vars(playbooks, inventory, this.templates, factNames);
-    LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption, this.templates.paths());
+    LocalFiles files =
+        new LocalFiles(
+            hooks.inputs()::read, decryption, this.templates.paths(), this.templates.skipped());
     hooks.confinement().flatMap(Confinement::uses).ifPresent(uses -> files.follow(uses::file));
     Templates templates =
         this.templates.checkingFiles(files::requireKnown).until(interruption::isRequested);

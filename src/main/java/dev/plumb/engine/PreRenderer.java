@@ -3,6 +3,7 @@ package dev.plumb.engine;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.prepare.CertainFailures;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -216,6 +217,7 @@ final class PreRenderer {
             .map(problem -> problem.withContext(context(instance)))
             .map(problem ->
                 AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(instance.task().language())
+                        && LintRule.of(problem).isEmpty()
                     ? problem.asWarning()
                     : problem)
             .forEach(problems::add);

@@ -1,6 +1,7 @@
 package dev.plumb.module;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
@@ -80,10 +81,8 @@ public interface ArgContext {
     return FileSource.upload(name, template(name, place), templateMode(name, place));
   }
 
-  /** Corrects what {@link #template} has returned. */
-  default CorrectedTemplate corrected(Content rendered, String name, Place place) {
-    return CorrectedTemplate.NONE;
-  }
+  /** Refuses mistakes in an argument, unless the project means them. */
+  default void refuse(List<Diagnostic> mistakes) {}
 
   /** The place of copies of the host's files on this machine. */
   default LocalDestination destination(String written) {

@@ -6,8 +6,6 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.Unsupported;
-import dev.plumb.value.Content;
-import dev.plumb.value.FileSource;
 import dev.plumb.value.RecordComponents;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -70,14 +68,6 @@ public final class ArgReader<S extends Record> {
 
     /** A {@link Language} without an {@link Arg}: that of the task's file. */
     record OfTask() implements Part {
-      @Override
-      public List<Argument> args() {
-        return List.of();
-      }
-    }
-
-    /** A {@link CorrectedTemplate}: that of the first argument. */
-    record OfTemplate() implements Part {
       @Override
       public List<Argument> args() {
         return List.of();
@@ -152,9 +142,6 @@ public final class ArgReader<S extends Record> {
     if (component.getType() == Language.class) {
       return new Part.OfTask();
     }
-    if (component.getType() == CorrectedTemplate.class) {
-      return new Part.OfTemplate();
-    }
     if (component.isAnnotationPresent(Arg.class)) {
       return new Part.One(Argument.of(component));
     }
@@ -219,6 +206,7 @@ public final class ArgReader<S extends Record> {
         problems.addAll(e.diagnostics());
       }
     }
+    problems.addAll(literal.mistakes().stream().distinct().toList());
     return problems.all().stream().map(d -> d.withContext(owner)).toList();
   }
 
@@ -338,7 +326,7 @@ public final class ArgReader<S extends Record> {
                   : arg.absentValue(context);
             }
             case Part.OfTask _ -> place.language();
-            case Part.OfTemplate _ -> corrected(values[0], entries, context);
+
             case Part.Derived(Derivation derivation) ->
                 problems.hasErrors() ? null : derivation.derive(values, context);
             case Part.Group(ArgReader<?> reader) -> reader.make(entries, place, context, problems);
@@ -360,18 +348,6 @@ public final class ArgReader<S extends Record> {
       throw new IllegalStateException(
           "The spec of " + owner + " cannot be made. This is a bug in plumb.", e);
     }
-  }
-
-  private CorrectedTemplate corrected(
-      @Nullable Object template, Value.Entries entries, ArgContext context) {
-    if (!(template instanceof FileSource.Upload(_, Content rendered, _))) {
-      return CorrectedTemplate.NONE;
-    }
-    return names
-        .find(args.getFirst(), entries)
-        .filter(name -> name.place().language() != Language.JINJA2)
-        .map(name -> context.corrected(rendered, context.render(name).toString(), name.place()))
-        .orElse(CorrectedTemplate.NONE);
   }
 
   /** Returns the value of the argument that {@link Arg#ansibleDefaultFrom} names. */

@@ -20,6 +20,7 @@ import dev.plumb.value.RecordComponents;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
+import dev.plumb.value.WrittenScalars;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -200,14 +201,21 @@ public final class Argument {
         && defaultValue.isEmpty();
   }
 
-  /** Returns whether a number or a boolean becomes a text, and is not read as, say, a file mode. */
-  public boolean takesAnyText() {
-    Type single =
-        type instanceof ParameterizedType outer && outer.getRawType() == Optional.class
-            ? outer.getActualTypeArguments()[0]
-            : type;
-    return typeDescription().equals("a string")
-        && (single == String.class || single == Secret.class || single == Content.class);
+  /**
+   * Returns a value with the texts that its numbers become, and refuses words that would change.
+   */
+  private Value asText(Value value, ArgContext context) {
+    Type inner =
+        isA(Map.class) ? ((ParameterizedType) type).getActualTypeArguments()[1] : unwrapped();
+    boolean isText =
+        inner == String.class
+            || inner == Secret.class
+            || (inner == Content.class && value.isScalar());
+    if (!isText || !choices.isEmpty() || value instanceof Value.Text) {
+      return value;
+    }
+    value.forEachScalar(part -> context.refuse(WrittenScalars.otherWord(part)));
+    return WrittenScalars.asTyped(value);
   }
 
   /** The accepted values, in words: {@code list of text}, {@code one of present, absent}. */
@@ -327,6 +335,9 @@ public final class Argument {
         && context.render(Value.list(List.of(raw))) instanceof Value.Items kept
         && !kept.list().isEmpty()) {
       value = new Value.Text("", false, raw.place());
+    }
+    if (raw.place().language() != Language.JINJA2) {
+      value = asText(value, context);
     }
     if (unwrapped() == Secret.class && value instanceof Value.Text text) {
       context.registerSecret(Secret.of(text.text()));

@@ -1,16 +1,29 @@
 package dev.plumb.module;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Used where no host is known: accepts files, templates and conditions as they are. */
 final class LiteralContext implements ArgContext {
 
+  private final List<Diagnostic> mistakes = new ArrayList<>();
   private boolean isIncomplete;
+
+  /** Returns what {@link #refuse} has received; only the caller knows which of it is meant. */
+  List<Diagnostic> mistakes() {
+    return mistakes;
+  }
+
+  @Override
+  public void refuse(List<Diagnostic> found) {
+    mistakes.addAll(found);
+  }
 
   /**
    * Returns whether a value lacks variables or the files of a directory, which a module may

@@ -34,7 +34,7 @@ public record JinjaExpression(String name, String text, int start) {
   private static final Pattern EXPRESSION =
       Pattern.compile(
           "(?<!\\$)\\{\\{-?\\s*(?!(?:end|else|range|if|with|define|template|block|break|continue)\\b)([A-Za-z_]\\w*)(?=[.\\[(]|\\s*\\||\\s*-?}}|\\s+(?:if|is|in|and|or|not)\\s|\\s*[-+*/~=<>!])[^\\n"
-              + "]*?}}|\\{%-?\\s*(?:if|elif|for\\s+\\w+\\s+in|set)\\s+(?:not\\s+)?([A-Za-z_]\\w*)[^\\n"
+              + "]*?}}|\\{%-?\\s*(?:if|elif|for\\s+\\w+(?:,\\s*\\w+)?\\s+in|set)\\s+(?:not\\s+)?([A-Za-z_]\\w*)[^\\n"
               + "]*?%}");
 
   /** Returns those in a text, except in comments, literals and {@code <#noparse>}. */
@@ -52,6 +52,14 @@ public record JinjaExpression(String name, String text, int start) {
       all.add(new JinjaExpression(name, matcher.group(), matcher.start()));
     }
     return all;
+  }
+
+  /** Returns whether it names a fact, a lookup or a variable of the template that has it. */
+  public boolean isOursIn(String template) {
+    return name.matches("ansible_\\w+|inventory_hostname|hostvars|lookup")
+        || Pattern.compile("#(?:assign|list [^\\n]{1,200}? as(?: \\w+,)?) " + name + "\\b")
+            .matcher(template)
+            .find();
   }
 
   /**

@@ -52,9 +52,9 @@ class ClusterSettingsTest {
         folder.resolve("site.yml"),
         "- hosts: all\n  gather_facts: false\n  roles: [%s/cluster]\n".formatted(ROLES));
 
-    assertThat(plumb("check", folder + "/site.yml", "-i", inventory.toString())).isZero();
+    assertThat(plumb("check", folder + "/site.yml", "-i", inventory.toString())).isEqualTo(5);
 
-    assertThat(output()).contains("Warning", "hosts.yml:4:", "\"" + word + "\"");
+    assertThat(output()).contains("Error", "hosts.yml:4:", "\"" + word + "\"");
   }
 
   @Test
@@ -76,7 +76,7 @@ class ClusterSettingsTest {
             "\"backup_shedule\", so it has no effect.\n  Did you mean \"backup_schedule\"?",
             "\"jupyter_apt_package\", so it has no effect.\n  Did you mean \"jupyter_apt_packages\"?",
             "\"backup_retention\", so it has no effect. It is none of the settings",
-            "3 warnings");
+            "2 errors and 1 warning");
   }
 
   @Test
@@ -192,9 +192,9 @@ class ClusterSettingsTest {
   }
 
   @Test
-  void warnsOfAKeyThatReplacesAWholeDefault() throws IOException {
-    assertThat(shown("cluster", "stack", "mesos_agent_package_flags: {gc_delay: 1days}"))
-        .isNotEmpty();
+  void refusesAKeyThatReplacesAWholeDefault() throws IOException {
+    namesAMistakeWithItsLineInARun(
+        "mesos_agent_package_flags", "mesos_agent_package_flags: {gc_delay: 1days}");
 
     assertThat(output())
         .contains(

@@ -77,8 +77,7 @@ class ClusterUpgradeTest {
         folder.resolve("hosts.yml"),
         "docker: {children: {proxy: {hosts: {a: {ansible_connection: local}}}}, vars: {%s}}"
             .formatted(settings == null ? "" : settings));
-    String output =
-        InProcess.output(folder, "check", "--strict-templates", "-i", folder + "/hosts.yml");
+    String output = InProcess.output(folder, "check", "-i", folder + "/hosts.yml");
 
     assertThat(output).contains("<<", ">>");
     return output.substring(output.indexOf("<<") + 2, output.lastIndexOf(">>"));

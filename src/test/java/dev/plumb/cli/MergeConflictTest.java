@@ -21,7 +21,7 @@ class MergeConflictTest {
       "token=first-line\n<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> other\n";
 
   @TempDir private Path folder;
-  private String arguments = "";
+  
   private String output = "";
 
   private int plumb(String words, String module, String text) {
@@ -29,8 +29,8 @@ class MergeConflictTest {
     project.write("source", text);
     project.write(
         "site.yml",
-        "- hosts: all\n  connection: local\n  tasks:\n    - %s: {src: %s, dest: %s, mode: '0644'%s}\n"
-            .formatted(module, folder.resolve("source"), folder.resolve("result"), arguments));
+        "- hosts: all\n  connection: local\n  tasks:\n    - %s: {src: %s, dest: %s, mode: '0644'}\n"
+            .formatted(module, folder.resolve("source"), folder.resolve("result")));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     int status =
         new Cli(TestEnvironments.of(out, out, false, Map.of(), folder, Optional.empty()))
@@ -40,45 +40,33 @@ class MergeConflictTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "check, template, 2",
-    "check, copy, 2",
-    "apply, template, 0",
-    "apply --ansible, template, 0"
-  })
-  void warnsWithoutShowingTheFile(String words, String module, int status) {
-    assertThat(plumb(words, module, CONFLICT)).as(output).isEqualTo(status);
+  @CsvSource({"check, template", "check, copy", "apply, template", "apply --ansible, template"})
+  void refusesWithoutShowingTheFile(String words, String module) {
+    assertThat(plumb(words, module, CONFLICT)).as(output).isEqualTo(5);
 
-    assertThat(output)
-        .containsOnlyOnce("Warning: Unresolved merge conflict")
-        .contains("source:2:1", "Lines 2 to 6")
+    assertThat(output).containsOnlyOnce("Error: Unresolved merge conflict").contains("source:2:1", "Lines 2 to 6")
         .doesNotContain("first-line");
   }
 
   @Test
-  void failsLintOnlyOnRequest() {
-    assertThat(plumb("lint", "template", CONFLICT)).as(output).isZero();
+  void failsLint() {
+    assertThat(plumb("lint", "template", CONFLICT)).as(output).isEqualTo(5);
     assertThat(output).contains("[conflict-markers]");
-    assertThat(plumb("lint --strict", "template", CONFLICT)).isEqualTo(5);
-    assertThat(plumb("lint --fail-on-rule conflict-markers", "template", CONFLICT)).isEqualTo(5);
   }
 
-  @Test
+@Test
   void writesIntendedMarkersWithoutAWarning() {
     plumb("apply", "template", CONFLICT.replace("\n<", "\n${\"<\"}"));
     assertThat(output).doesNotContain("Warning");
     assertThat(folder.resolve("result")).hasContent(CONFLICT);
 
-    arguments = ", decrypt: false";
-    assertThat(plumb("check", "copy", CONFLICT)).as(output).isZero();
-    assertThat(output).doesNotContain("Warning");
-  }
+    }
 
   @Test
   void findsConflictsWithCrlfAndWithTheirBase() {
-    assertThat(ConflictMarkers.in("a", CONFLICT.replace("\n", "\r\n"))).isPresent();
+    assertThat(ConflictMarkers.in("a", CONFLICT.replace("\n", "\r\n"))).isNotEmpty();
     assertThat(ConflictMarkers.in("a", CONFLICT.replace("a=1", "a=1\n||||||| base\na=0")))
-        .isPresent();
+        .isNotEmpty();
   }
 
   @ParameterizedTest

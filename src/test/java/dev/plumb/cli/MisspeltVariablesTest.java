@@ -64,15 +64,15 @@ class MisspeltVariablesTest {
     "computed_limt, computed_limit",
     "ansible_usr, ansible_user"
   })
-  void warnsOnStandardErrorAndKeepsTheStatus(String name, String meant) throws IOException {
+  void refusesANameThatIsNearAnother(String name, String meant) throws IOException {
     write("group_vars/all.yml", "# A comment on " + name + "\n" + name + ":\n  - 1\n");
 
-    assertThat(plumb("check")).isZero();
+    assertThat(plumb("check")).isEqualTo(5);
 
     assertThat(err.toString(StandardCharsets.UTF_8))
-        .isEqualTo(
+        .startsWith(
             """
-            Warning: Variable has no effect
+            Error: Variable has no effect
 
               %s/group_vars/all.yml:2:1
 
@@ -142,30 +142,30 @@ class MisspeltVariablesTest {
   void namesAMistakeOfManyHostsOnceWithoutItsValue() throws IOException {
     write("hosts", "a web_pasword=hunter22\nb web_pasword=hunter33\n");
 
-    assertThat(plumb("check", "-c", "local")).isZero();
+    assertThat(plumb("check", "-c", "local")).isEqualTo(5);
 
     assertThat(err.toString(StandardCharsets.UTF_8))
         .contains("/hosts:1:3, the first of 2 places")
-        .containsOnlyOnce("Warning")
+        .containsOnlyOnce("Error")
         .doesNotContain("hunter");
   }
 
   @Test
   void checksTheCommandLine() {
-    assertThat(plumb("check", "-e", "web_prot=81")).isZero();
+    assertThat(plumb("check", "-e", "web_prot=81")).isEqualTo(5);
 
     assertThat(err.toString(StandardCharsets.UTF_8))
         .contains("--extra-vars", "Did you mean \"web_port\"?");
   }
 
   @Test
-  void failsLintOnlyOnRequest() throws IOException {
+  void failsLint() throws IOException {
     write("roles/web/defaults/main.yml", "web_port: 80\n");
     write("group_vars/all.yml", "web_prot: 81\n");
 
-    assertThat(plumb("lint")).as(out.toString(StandardCharsets.UTF_8)).isZero();
-    assertThat(plumb("lint", "--strict")).isEqualTo(5);
-    assertThat(plumb("lint", "--fail-on-rule", "misspelt-variable")).isEqualTo(5);
+    assertThat(plumb("lint")).isEqualTo(5);
+    assertThat(plumb("lint", "--skip-rule", "misspelt-variable")).isZero();
+    assertThat(plumb("lint", "--ansible")).isZero();
   }
 
   private void write(String name, String text) throws IOException {

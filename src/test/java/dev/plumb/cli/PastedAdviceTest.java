@@ -125,7 +125,7 @@ class PastedAdviceTest {
           - debug: {msg: 'is ‹${parts | join("-")}›'}   ¦ is a-b
           - debug: {msg: "is ${‹parts›}"}               ¦ is a, b
           - debug: {msg: "is ‹{{ name | upper }}›"}     ¦ is WEB
-          - debug: {msg: "v${v}"}¶  vars: {v: ‹1.10›}   ¦ v1.10
+          - debug: {msg: "v${v}"}¶  vars: {v: ‹off›}    ¦ voff
           """)
   void repairsAPlaybook(String tasks, String output) {
     String text = tasks.replace("¶", "\n");

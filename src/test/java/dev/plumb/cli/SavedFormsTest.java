@@ -172,20 +172,20 @@ class SavedFormsTest {
   }
 
   @Test
-  void keepsTheLineEndsOfATemplateUnlessTheTaskNamesThem() {
+  void givesATemplateLfUnlessTheTaskNamesAnotherLineEnd() {
     project.write("t.ftl", "a\r\nb\n");
 
     int status =
         project.run(
             "apply",
             """
-            - template: {src: t.ftl, dest: "${playbook_dir}/kept"}
+            - template: {src: t.ftl, dest: "${playbook_dir}/plain"}
             - template: {src: t.ftl, dest: "${playbook_dir}/lf", newline_sequence: "\\n"}
             - template: {src: t.ftl, dest: "${playbook_dir}/crlf", newline_sequence: "\\r\\n"}
             """);
 
     assertThat(status).as(project::output).isZero();
-    assertThat(project.file("kept")).content().isEqualTo("a\r\nb\n");
+    assertThat(project.file("plain")).content().isEqualTo("a\nb\n");
     assertThat(project.file("lf")).content().isEqualTo("a\nb\n");
     assertThat(project.file("crlf")).content().isEqualTo("a\r\nb\r\n");
   }
@@ -246,9 +246,9 @@ class SavedFormsTest {
     project.write("group_vars/all.yml", "b: [„x“]\nquoted: '“x”'\nblock: |-\n  “x”\nsome: a “x”\n");
     String site = project.write("site.yml", "- {hosts: all, tasks: []}\n");
 
-    assertThat(project.plumb("lint", site, "-i", hosts)).isZero();
+    assertThat(project.plumb("lint", site, "-i", hosts)).isEqualTo(5);
 
-    assertThat(project.output()).contains("hosts.ini:1:6", "all.yml:1:5", "2 warnings");
+    assertThat(project.output()).contains("hosts.ini:1:6", "all.yml:1:5", "2 errors");
   }
 
   @Test

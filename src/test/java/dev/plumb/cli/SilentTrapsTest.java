@@ -50,18 +50,18 @@ class SilentTrapsTest {
       quoteCharacter = '´',
       textBlock =
           """
-          1.10       ¦ 1.1        ¦ 1.10 is read as a number
-          010        ¦ 8          ¦ 010 is read as a number
-          +49        ¦ 49         ¦ +49 is read as a number
-          no         ¦ false      ¦ no is read as a boolean
-          on         ¦ true       ¦ on is read as a boolean
+          1.10       ¦ 1.10       ¦
+          010        ¦ 010        ¦
+          +49        ¦ +49        ¦
+          no         ¦            ¦ no is read as a boolean
+          on         ¦            ¦ on is read as a boolean
           ~          ¦            ¦ has no value
           null       ¦            ¦ has no value
           "1.10"     ¦ 1.10       ¦
           8.0        ¦ 8.0        ¦
           0          ¦ 0          ¦
           False      ¦ false      ¦
-          0x1F       ¦ 31         ¦
+          0x1F       ¦ 0x1F       ¦
           1_000      ¦ 1000       ¦
           1e3        ¦ 1e3        ¦
           08         ¦ 08         ¦
@@ -69,12 +69,12 @@ class SilentTrapsTest {
           2027-01-03 ¦ 2027-01-03 ¦
           ! 010      ¦ 010        ¦
           ! "a b"    ¦ a b        ¦
-          &name a    ¦ a          ¦
+          &name a    ¦            ¦ No alias uses it
           a # note   ¦ a          ¦
           -a ?b :c,d ¦ -a ?b :c,d ¦
-          ! grep a   ¦ grep a     ¦ as a tag, and drops it
+          ! grep a   ¦            ¦ as a tag, and drops it
           !a         ¦            ¦ must be in quotes as a whole
-          &nbsp; a   ¦ a          ¦ as an anchor
+          &nbsp; a   ¦            ¦ as an anchor
           &a1        ¦            ¦ as an anchor
           ´#fff´     ¦            ¦ begins a comment
           issue #12  ¦ issue      ¦ begins a comment
@@ -105,13 +105,13 @@ class SilentTrapsTest {
       quoteCharacter = '´',
       textBlock =
           """
-          localhost value=1.10                ¦ 1.1  ¦ "'1.10'"
+          localhost value=1.10                ¦ 1.10 ¦
           localhost value="'1.10'"            ¦ 1.10 ¦
-          localhost value=1e3                 ¦ 1000 ¦ 1e3 is read as a number
+          localhost value=1e3                 ¦ 1e3  ¦
           localhost value=010                 ¦ 010  ¦
           localhost value=no                  ¦ no   ¦
-          localhost value=a#b                 ¦ a    ¦ begins a comment
-          localhost¶[all:vars]¶value=1.10     ¦ 1.1  ¦ 1.10 is read as a number
+          localhost value=a#b                 ¦      ¦ begins a comment
+          localhost¶[all:vars]¶value=1.10     ¦ 1.10 ¦
           localhost¶[all:vars]¶value=a#b      ¦ a#b  ¦
           """)
   void readsAnIniInventoryAsItLooksOrSaysSo(String lines, String result, String message) {
@@ -130,15 +130,15 @@ class SilentTrapsTest {
           ${"a ${workers + 1}"}               ¦ a 5          ¦
           ${"v" + 1} ${prefix + port}         ¦ v1 web-80    ¦
           ${"1" + port} ${"" + workers + 1}   ¦ 180 41       ¦
-          ${digits + 1}                       ¦ 41           ¦ digits?number
-          ${workers + port}                   ¦ 480          ¦ workers?number
-          ${up + 1}                           ¦ true1        ¦ (up)?then(1, 0)
-          ${workers?c}                        ¦ "4"          ¦ ?c puts it in quotes
-          ${ports?seq_contains("80")}         ¦ false        ¦ with another type
-          ${contains([4], workers)}           ¦ false        ¦ with another type
-          ${truthy("false")}                  ¦ true         ¦ Write bool() instead
+          ${digits + 1}                       ¦              ¦ digits?number
+          ${workers + port}                   ¦              ¦ workers?number
+          ${up + 1}                           ¦              ¦ (up)?then(1, 0)
+          ${workers?c}                        ¦              ¦ ?c puts it in quotes
+          ${ports?seq_contains("80")}         ¦              ¦ with another type
+          ${contains([4], workers)}           ¦              ¦ with another type
+          ${truthy("false")}                  ¦              ¦ bool(VALUE)
           ${ports?seq_contains(81)}           ¦ false        ¦
-          ${up | ternary("a", "b")}           ¦ true         ¦ applies no filter
+          ${up | ternary("a", "b")}           ¦              ¦ applies no filter
           ${schemes[443]} ${schemes[port]!"-"} ¦ secure -    ¦
           ${ports[0]} ${prefix[0]}            ¦ 80 w         ¦
           ${password??} ${(env)??} ${.vars["file"]??} ¦ false false false ¦
@@ -152,22 +152,22 @@ class SilentTrapsTest {
           ${env == "test"}                    ¦              ¦ There is no variable "env"
           ${hash(password)}                   ¦              ¦ There is no variable "password"
           ${regex_replace("a", "(a)", r"\\1" + port)} ¦      ¦ \\g<1>
-          ${regex_replace("a", "a", r"\\1")}  ¦ \\1          ¦ has no group
+          ${regex_replace("a", "a", r"\\1")}  ¦              ¦ has no group
           ${regex_replace("a", "(a)", "\\1")} ¦              ¦ put r before
           ${"a"?replace("(a)", "$2", "r")}    ¦              ¦ refers to no group
-          ´#!/bin/sh¶user=ann¶id ${user}´     ¦ ´#!/bin/sh¶user=ann¶id www´ ¦ The script sets this variable
+          ´#!/bin/sh¶user=ann¶id ${user}´     ¦                             ¦ The script sets this variable
           ´#!/bin/sh¶user=${user}¶id ${user}´ ¦ ´#!/bin/sh¶user=www¶id www´ ¦
-          echo ${1}                           ¦ echo 1       ¦ with that number
-          a [=port]                           ¦ a [=port]    ¦ the first line must be exactly
-          [#ftl]¶${port}                      ¦ [#ftl]¶80    ¦ the first line must be exactly
+          echo ${1}                           ¦              ¦ with that number
+          a [=port]                           ¦              ¦ the first line must be exactly
+          [#ftl]¶${port}                      ¦              ¦ the first line must be exactly
           [#ftl]¶${port + 1}                  ¦ 81           ¦
-          [#ftl square_brackets]¶${port}      ¦ ${port}      ¦ [=port]
+          [#ftl square_brackets]¶${port}      ¦              ¦ [=port]
           [#ftl square_brackets]¶port=1 ${port} ¦ port=1 ${port} ¦
-          <#list ports as p>{{ p }}</#list>   ¦ {{ p }}      ¦ looks like Jinja2
-          <#if up>a{% else %}b</#if>          ¦ a{% else %}b ¦ <#else>
+          <#list ports as p>{{ p }}</#list>   ¦              ¦ is Jinja2
+          <#if up>a{% else %}b</#if>          ¦              ¦ <#else>
           """)
   void rendersWhatIsMeantOrSaysSo(String template, String result, String message) {
-    assertRenders(template, result, message, "-e", "workers=4", "--strict-templates");
+    assertRenders(template, result, message, "-e", "workers=4");
   }
 
   @ParameterizedTest
@@ -185,14 +185,14 @@ class SilentTrapsTest {
           when: |¶    ! up            ¦ 0 ¦ skipped=1
           when: [up, ! up]            ¦ 0 ¦ skipped=1
           when:¶    - ! up            ¦ 0 ¦ skipped=1
-          when: ! 'up'                ¦ 0 ¦ as a tag, and drops it
+          when: ! 'up'                ¦ 5 ¦ as a tag, and drops it
           changed_when: ! up          ¦ 0 ¦ changed=0
           failed_when: ! up           ¦ 0 ¦ failed=0
           until: ! down¶  retries: 0  ¦ 0 ¦ failed=0
           loop: [1, 2]¶  loop_control:¶    break_when: ! up ¦ 0 ¦ reached 2
           ¶- assert:¶    that: ! down ¦ 0 ¦ ok=2
           ¶- assert:¶    that:¶      - ! down ¦ 0 ¦ ok=2
-          ¶- lineinfile: {path: /dev/null, line: no}¶  when: down ¦ 0 ¦ no is read as a boolean
+          ¶- lineinfile: {path: /dev/null, line: no}¶  when: down ¦ 5 ¦ no is read as a boolean
           """)
   void readsTheSignOfANegation(String keywords, int status, String output) {
     String task = "- debug: {msg: 'reached ${item!0}'}\n  " + keywords.replace("¶", "\n");
@@ -214,12 +214,12 @@ class SilentTrapsTest {
           replace    ¦ regexp: '^(?P<k_1>a=).*', replace: '\\g<k_1>2'          ¦ a=2     ¦ changed=1
           replace    ¦ regexp: '^(a=).*', replace: '\\1\\033'                  ¦ a=\\033 ¦ changed=1
           replace    ¦ regexp: '^(b=).*', replace: '\\2'                       ¦ a=1     ¦ ok=1
-          replace    ¦ regexp: 'a=1', replace: '\\2'                           ¦ \\2     ¦ has no group
+          replace    ¦ regexp: 'a=1', replace: '\\2'                           ¦ a=1     ¦ has no group
           replace    ¦ regexp: '^(a=).*', replace: '\\1\\2'                    ¦ a=1     ¦ Unknown group
-          replace    ¦ regexp: '^(a=).*', replace: '\\1\\342'                  ¦ a=\\342 ¦ has no group
-          replace    ¦ regexp: '^(a)=.*', replace: 's/(x)(y)/\\2/'             ¦ s/(x)(y)/\\2/ ¦ has no group
-          lineinfile ¦ regexp: '^a=', line: 's/(x)/\\1/', backrefs: true       ¦ s/(x)/\\1/ ¦ has no group
-          lineinfile ¦ regexp: '^(a=)1', line: '\\1'                           ¦ \\1     ¦ backrefs: true
+          replace    ¦ regexp: '^(a=).*', replace: '\\1\\342'                  ¦ a=1     ¦ has no group
+          replace    ¦ regexp: '^(a)=.*', replace: 's/(x)(y)/\\2/'             ¦ a=1           ¦ has no group
+          lineinfile ¦ regexp: '^a=', line: 's/(x)/\\1/', backrefs: true       ¦ a=1        ¦ has no group
+          lineinfile ¦ regexp: '^(a=)1', line: '\\1'                           ¦ a=1     ¦ backrefs: true
           """)
   void writesNoReferenceToAMissingGroupSilently(
       String module, String args, String content, String output) {
@@ -267,7 +267,7 @@ class SilentTrapsTest {
           copy: {content: x, dest: DIR/out, mode: 0644}                   ¦
           copy: {content: x, dest: DIR/a/out, parents: true, directory_mode: 0750} ¦
           file: {path: DIR/out, state: directory, mode: 0755}             ¦
-          copy: {content: 010, dest: DIR/out}                             ¦ becomes the text 8
+          copy: {content: 010, dest: DIR/out}                             ¦
           debug: {msg: "{{ (index .Mounts 0).Source }} {{ not .Running }}"} ¦
           copy: {src: page.ftl, dest: DIR/page}                           ¦ use the module "template"
           copy: {src: page.ftl, dest: DIR/theme.ftl}                      ¦
@@ -298,15 +298,15 @@ class SilentTrapsTest {
           #!/usr/bin/php~echo $app_port                 ¦ false
           return 301 $app_port; # nginx|{{             ¦ false
           """)
-  void warnsOfAVariableWithoutBracesOnlyInAScriptThatLacksIt(String text, boolean warns) {
+  void refusesAVariableWithoutBracesOnlyInAScriptThatLacksIt(String text, boolean isRefused) {
     project.write("job.ftl", text.replace('~', '\n'));
     String task =
         "- {template: {src: job.ftl, dest: %s}, vars: {app_port: 80}}"
             .formatted(project.path("job"));
 
-    assertThat(project.run("apply", task)).isZero();
+    assertThat(project.run("apply", task)).isEqualTo(isRefused ? 5 : 0);
 
-    assertThat(project.output().contains("${app_port}")).as(project::output).isEqualTo(warns);
+assertThat(project.output().contains("${app_port}")).as(project::output).isEqualTo(isRefused);
   }
 
   @Test

@@ -33,7 +33,7 @@ class SquareBracketsTest {
   }
 
   private void assertRenders(String template, String result) {
-    assertThat(apply(0, template, "--strict-templates")).doesNotContain("Warning");
+    assertThat(apply(0, template)).doesNotContain("Warning");
     assertThat(project.file("app")).content().isEqualTo(result);
   }
 
@@ -86,8 +86,8 @@ class SquareBracketsTest {
 
   @Test
   void keepsTheMeaningOfFreeMarkersOwnHeader() {
-    apply(0, "[#ftl]\n[#if tls]${days + 1} [=days][/#if]\n");
-    assertThat(project.file("app")).content().isEqualTo("8 [=days]\n");
+    apply(0, "[#ftl]\n[#if tls]${days + 1} [=x][/#if]\n");
+    assertThat(project.file("app")).content().isEqualTo("8 [=x]\n");
   }
 
   @Test
@@ -115,7 +115,7 @@ class SquareBracketsTest {
           [#include 'absent.ftl']                          | There is no template "absent.ftl"
           """)
   void hasTheSameErrorsAndLimits(String code, String message) {
-    assertThat(apply(5, MARKER + code, "--strict-templates")).contains(message);
+    assertThat(apply(5, MARKER + code)).contains(message);
   }
 
   @Test

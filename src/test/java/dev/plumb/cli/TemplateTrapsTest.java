@@ -42,11 +42,11 @@ class TemplateTrapsTest {
           wipe!0 gt 1 && false; (wipe!0)
           true && (wipe!"a" == "b"); (wipe!"a")
           """)
-  void warnsOfADefaultThatTakesTheRestOfACondition(String condition, String meant) {
+  void refusesADefaultThatTakesTheRestOfACondition(String condition, String meant) {
     String task = "- {debug: {msg: reached}, vars: {wipe: true}, when: '" + condition + "'}";
 
-    assertThat(run(0, "apply", task))
-        .contains("Default takes the rest of the condition", "    " + meant + " ", "reached");
+    assertThat(run(5, "apply", task))
+        .contains("Default takes the rest of the condition", "    " + meant + " ");
     assertThat(lint(5, task, "--strict")).contains("[default-in-condition]");
   }
 
@@ -97,9 +97,8 @@ class TemplateTrapsTest {
           <#if true || n>=2>a</#if>${""}; Write gt or gte
           <#assign big = 3 > 2>${big}; Write gt or gte
           """)
-  void warnsOfOtherHabitsFromJinja(String text, String advice) {
-    assertThat(run(0, "apply", "- debug: {msg: '" + text + "'}")).containsOnlyOnce(advice);
-    run(5, "apply", "- debug: {msg: '" + text + "'}", "--strict-templates");
+  void refusesOtherHabitsFromJinja(String text, String advice) {
+    assertThat(run(5, "apply", "- debug: {msg: '" + text + "'}")).containsOnlyOnce(advice);
   }
 
   @Test
@@ -108,7 +107,7 @@ class TemplateTrapsTest {
         "templates/app.ftl",
         "  <#if true || false> 2>/dev/null</#if>${name!(inventory_hostname?upper_case)}\n");
 
-    assertThat(run(0, "apply", template(), "--strict-templates")).doesNotContain("Warning");
+    assertThat(run(0, "apply", template())).doesNotContain("Warning");
     assertThat(project.file("app")).content().startsWith("   2>/dev/null");
   }
 
@@ -117,25 +116,22 @@ class TemplateTrapsTest {
   }
 
   @Test
-  void warnsOnceInARunOfWhatFilesAndVariablesHave() {
+  void refusesOnceWhatFilesAndVariablesHave() {
     project.write("group_vars/all.yml", "wipes: ${wipe!false && true}");
-    project.write("templates/app.ftl", "${wipes?c} ${port!80 + 1}\n<#include 'part.ftl'>");
     project.write("templates/part.ftl", "${size!1 * 2}\n");
     String twice = template() + "\n" + template();
 
-    assertThat(run(0, "apply", twice))
-        .containsOnlyOnce("(wipe!false) ")
-        .containsOnlyOnce("(port!80) ")
-        .containsOnlyOnce("(size!1) ");
-    assertThat(lint(5, twice, "-i", "localhost,", "--fail-on-rule", "default-in-condition"))
-        .containsOnlyOnce("(wipe!false) ");
-    assertThat(run(5, "apply", twice, "--strict-templates")).contains("Error: Default takes");
+    project.write("templates/app.ftl", "${wipes?c}");
+    assertThat(run(5, "apply", twice)).containsOnlyOnce("(wipe!false) ");
+    assertThat(lint(5, twice, "-i", "localhost,")).containsOnlyOnce("(wipe!false) ");
+    project.write("group_vars/all.yml", "");
+    project.write("templates/app.ftl", "<#include 'part.ftl'>");
+    assertThat(run(5, "apply", twice)).containsOnlyOnce("(size!1) ");
   }
 
   private static final String LIST =
       "targets:\n  <#list ['a', 'b'] as name>\n  - ${name}\n  </#list>\n";
   private static final String ALIGNED = "targets:\n  - a\n  - b\n";
-  private static final String SHIFTED = "targets:\n    - a\n  - b\n";
 
   @Test
   void leavesOutTheIndentationOfAFirstDirective() {
@@ -147,46 +143,33 @@ class TemplateTrapsTest {
   }
 
   @Test
-  void correctsTheFileOfAReleaseOnlyOnRequest() {
-    project.write("templates/app.ftl", LIST);
-    run(0, "apply", template());
-    project.write("app", SHIFTED);
-
-    assertThat(run(0, "apply", template())).contains("Indentation of a directive stays");
-    assertThat(project.file("app")).hasContent(SHIFTED);
-    run(0, "apply", template(), "--strict-templates");
-    assertThat(project.file("app")).hasContent(ALIGNED);
-  }
-
-  @Test
-  void correctsStringsAndIncludedTemplatesOnlyOnRequest() {
+  void leavesItOutOfStringsAndIncludedTemplates() {
     project.write("templates/list.ftl", LIST);
     for (String content : List.of(LIST, "<#include 'list.ftl'>${''}")) {
+      project.write("app", "former");
       String task =
           "- copy: {dest: '%s', mode: '0644', content: \"%s\"}"
               .formatted(project.path("app"), content.replace("\n", "\\n"));
 
-      assertThat(run(0, "apply", task)).containsOnlyOnce("Indentation of a directive stays");
-      assertThat(project.file("app")).hasContent(SHIFTED);
-      assertThat(run(0, "apply", task, "--strict-templates")).doesNotContain("Warning");
+      assertThat(run(0, "apply", task)).doesNotContain("Warning");
+
       assertThat(project.file("app")).hasContent(ALIGNED);
     }
   }
 
   @Test
-  void asksForParenthesesAroundADefaultWithABuiltInOnlyIfStrict() {
+  void asksForParenthesesAroundADefaultWithABuiltIn() {
     String task = "- {debug: {msg: '${tls!other?then(443, 80)}'}, vars: {tls: true}}";
-    assertThat(run(0, "apply", task)).doesNotContain("Warning");
-    assertThat(run(5, "apply", task, "--strict-templates")).contains("(tls!other)?then(443, 80)");
+
+    assertThat(run(5, "apply", task)).contains("(tls!other)?then(443, 80)");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a:\n  <#include 'part.ftl'>\n", "a:\n  <#if true>\nb: 1\n  </#if>\n"})
-  void keepsAnIndentationThatMayBeWanted(String text) {
-    project.write("templates/part.ftl", "b: 1\n");
-    project.write("templates/app.ftl", text);
-    assertThat(run(0, "apply", template())).containsOnlyOnce("Indentation of a directive stays");
-    assertThat(project.file("app")).content().startsWith("a:\n  b: 1\n");
-    assertThat(lint(5, template(), "--fail-on-rule", "stray-indentation")).contains("app.ftl:2:3");
+  @ValueSource(booleans = {true, false})
+  void isStrictWhateverTheSettingOfOlderProjects(boolean setting) {
+    project.write("plumb.yml", "strict_templates: " + setting + "\n");
+
+    run(0, "apply", "- debug: {msg: '${(port!80) + 1}'}");
+    run(5, "apply", "- debug: {msg: '${port!80 + 1}'}");
   }
 }

@@ -1,9 +1,6 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.change.Plan;
-import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Place;
-import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
@@ -12,7 +9,6 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Creation;
-import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
@@ -27,7 +23,6 @@ import java.util.Optional;
 public final class TemplateModule
     implements TaskModule<TemplateSpec, CopyFound>,
         ChangesFiles<TemplateSpec>,
-        Warns<TemplateSpec, CopyFound>,
         Reversible<TemplateSpec, CopyFound>,
         Creation.Source<TemplateSpec, CopyFound> {
 
@@ -79,23 +74,12 @@ public final class TemplateModule
 
   @Override
   public Plan<CopyFound> plan(TemplateSpec spec, CopyFound found) {
-    return copy.plan(spec.asCopy(found), found);
+    return copy.plan(spec.asCopy(), found);
   }
 
   @Override
   public List<Creation> creations(TemplateSpec spec, CopyFound found) {
     return copy.creations(spec.asCopy(), found);
-  }
-
-  @Override
-  public List<Diagnostic> warnings(TemplateSpec spec, CopyFound found) {
-    return spec.keepsIndentation(found)
-        ? List.of(
-            Diagnostic.warning(
-                ProblemKind.STRAY_INDENTATION.summary(),
-                Place.NONE,
-                "The file on the host has the indentation of the template's first directive, which shifts one line. Its next change removes that. To correct it now, set in plumb.yml:\n    strict_templates: true"))
-        : List.of();
   }
 
   @Override

@@ -8,11 +8,9 @@ import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
-import dev.plumb.module.CorrectedTemplate;
 import dev.plumb.module.internal.PlacesContents;
 import dev.plumb.module.internal.TemplateNames;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
@@ -51,7 +49,7 @@ record TemplateSpec(
         boolean follow,
     @Arg(
             doc =
-                "The line ending of the file: \\n, \\r\\n or \\r. By default, the template's line endings stay; a script that begins with #! gets \\n.",
+                "The line ending of the file: \\n, \\r\\n or \\r. The default is \\n, also for a template that was saved with \\r\\n.",
             example = "'\\r\\n'")
         Optional<String> newlineSequence,
     @Arg(
@@ -72,13 +70,10 @@ record TemplateSpec(
     WriteOptions write,
     ValidationCommand.Option validation,
     FileLabels labels,
-    Language language,
-    @Canonical.Omitted CorrectedTemplate corrected)
+    Language language)
     implements LabelledModule.Labelled, PlacesContents, FileSource.ModeUser {
 
   private static final Pattern ENDING = Pattern.compile("\\.ftlh?$");
-
-  private static final Pattern CRLF_SCRIPT = Pattern.compile("#![^\r\n]*+\r\n");
 
   TemplateSpec {
     // The reader of arguments removes a single line end, which folded texts of YAML have.
@@ -86,11 +81,6 @@ record TemplateSpec(
     newlineSequence = newlineSequence.map(end -> end.replace("\\r", "\r").replace("\\n", "\n"));
     if (newlineSequence.filter(end -> !end.matches("\r?\n|\r")).isPresent()) {
       throw new IllegalArgumentException("must have \\n, \\r\\n or \\r in \"newline_sequence\"");
-    }
-    if (newlineSequence.isEmpty()
-        && src instanceof FileSource.Upload file
-        && isScriptWithCrlf(file.content())) {
-      newlineSequence = Optional.of("\n");
     }
     Charset charset = charset(outputEncoding);
     Optional<String> lineEnd = newlineSequence;
@@ -104,16 +94,10 @@ record TemplateSpec(
           withTemplates(
               folder,
               language,
-              file -> {
-                Optional<String> end =
-                    lineEnd.or(
-                        () -> Optional.of("\n").filter(_ -> isScriptWithCrlf(file.content())));
-                return new FileTree.Entry.File(
-                    file.path(), encoded(file.content(), end, charset), file.mode());
-              });
+              file ->
+                  new FileTree.Entry.File(
+                      file.path(), encoded(file.content(), lineEnd, charset), file.mode()));
     }
-    corrected =
-        new CorrectedTemplate(corrected.content().map(text -> encoded(text, lineEnd, charset)));
   }
 
   private static void checkNames(FileTree tree, Language language) {
@@ -160,12 +144,6 @@ record TemplateSpec(
     return new Content.Inline(utf8 ? Bytes.utf8(text) : Bytes.of(text.getBytes(charset)));
   }
 
-  /** No host can start such a script. */
-  private static boolean isScriptWithCrlf(Content content) {
-    return content instanceof Content.Inline(Bytes rendered)
-        && CRLF_SCRIPT.matcher(rendered.utf8()).lookingAt();
-  }
-
   private static Charset charset(String name) {
     try {
       return name.isEmpty()
@@ -178,19 +156,6 @@ record TemplateSpec(
               + "\"",
           e);
     }
-  }
-
-  /**
-   * Returns whether the host's file has the indentation that releases up to 0.4.0 left. Correcting
-   * that alone would restart services unasked.
-   */
-  boolean keepsIndentation(CopyFound found) {
-    return corrected.content().isPresent()
-        && src instanceof FileSource.Upload upload
-        && (found.isFolder() ? found.inside().orElse(found.at()) : found.at())
-            .digest()
-            .filter(upload.content().sha256()::equals)
-            .isPresent();
   }
 
   @Override
@@ -220,19 +185,10 @@ record TemplateSpec(
 
   /** A template is copied as the text it renders to. */
   CopySpec asCopy() {
-    return asCopy(corrected.content());
-  }
-
-  /** Returns the copy for a host. */
-  CopySpec asCopy(CopyFound found) {
-    return asCopy(keepsIndentation(found) ? Optional.empty() : corrected.content());
-  }
-
-  private CopySpec asCopy(Optional<Content> other) {
     FileSource rendered =
         switch (src) {
           case FileSource.Upload(String name, var content, var mode) ->
-              FileSource.upload(ENDING.matcher(name).replaceFirst(""), other.orElse(content), mode);
+              FileSource.upload(ENDING.matcher(name).replaceFirst(""), content, mode);
           case FileSource.Folder folder ->
               withTemplates(
                   folder,

@@ -96,7 +96,7 @@ record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironmen
     files.add(INVENTORY, inventory.text());
     files.add(
         "plumb.yml",
-        "# Defaults for options.\ninventory: inventory/hosts.yml\nstrict_templates: true\nwarm: auto\n"
+        "# Defaults for options.\ninventory: inventory/hosts.yml\nwarm: auto\n"
             + StarterProject.projectSetting(target));
     return files;
   }

@@ -8,12 +8,14 @@ import dev.plumb.cli.option.VaultDecryption;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.PlaybookListing;
 import dev.plumb.cli.run.RunModules;
-import dev.plumb.cli.run.VariableWarnings;
+import dev.plumb.cli.run.VariableChecks;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.Severity;
@@ -36,9 +38,7 @@ import dev.plumb.report.AnnotationReport;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.TextStyle;
 import dev.plumb.tool.lint.Lint;
-import dev.plumb.tool.lint.LintRule;
 import dev.plumb.tool.lint.OverriddenVariables;
-import dev.plumb.tool.lint.SkippedRules;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -57,7 +57,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -73,7 +72,6 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       ProjectOptions project,
       VariableRules variables,
       String format,
-      SkippedRules skipped,
       boolean strict,
       List<LintRule> failing,
       boolean listTasks) {}
@@ -123,6 +121,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     if (!List.of("text", "json", "github").contains(format)) {
       throw Flags.invalid("--format", "must be text, json or github, but is \"" + format + "\"");
     }
+    Flags.using("--skip-rule", () -> rules(Flags.all(given, "--skip-rule")));
     VaultDecryption vault = VaultDecryption.read(given, environment);
     ProjectOptions project = ProjectOptions.read(given, environment);
     return new Options(
@@ -136,10 +135,8 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         project,
         project.variableRules(given, false),
         format,
-        Flags.using(
-            "--skip-rule", () -> new SkippedRules(Set.copyOf(Flags.all(given, "--skip-rule")))),
         Flags.has(given, "--strict"),
-        Flags.all(given, "--fail-on-rule").stream().flatMap(LintCommand::rule).toList(),
+        rules(Flags.all(given, "--fail-on-rule")),
         Flags.has(given, "--list-tasks"));
   }
 
@@ -189,7 +186,13 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     found.addAll(lint.checkVariables(options.extraVars().values()));
     if (options.inventory().isEmpty()) {
       found.addAll(
-          new VariableWarnings(playbooks, List.of(), options.extraVars(), environment).forLint());
+          new VariableChecks(
+                  playbooks,
+                  List.of(),
+                  options.extraVars(),
+                  options.project().skipped(),
+                  environment)
+              .forLint());
     }
     if (!options.inventory().isEmpty()) {
       found.addAll(
@@ -203,7 +206,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
               playbooks, modules, Wiring.templates(ControllerAccess.NONE, options.project())));
     }
     rendered.stream().filter(warning -> LintRule.of(warning).isPresent()).forEach(found::add);
-    found.removeIf(options.skipped()::contain);
+    found.removeIf(problem -> options.project().skipped().contain(problem, Place.NONE));
     List<Diagnostic> sorted = new ArrayList<>(JinjaProblems.condensed(eachOnce(found)));
     sorted.sort(
         Comparator.comparing((Diagnostic d) -> d.place().source().name())
@@ -293,15 +296,19 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     inventory.current().vars().values().forEach(vars -> values.addAll(vars.values()));
     found.addAll(lint.checkVariables(values));
     found.addAll(
-        new VariableWarnings(
-                playbooks, inventory.current().vars().values(), options.extraVars(), environment)
+        new VariableChecks(
+                playbooks,
+                inventory.current().vars().values(),
+                options.extraVars(),
+                options.project().skipped(),
+                environment)
             .forLint());
     Templates templates = Wiring.templates(ControllerAccess.NONE, options.project());
     // Syntax errors come with the check of a host, which knows whether a task renders the value.
     values.stream()
         .filter(value -> value.place().language() == Language.FREEMARKER)
         .flatMap(value -> templates.check(value).stream())
-        .filter(problem -> LintRule.of(problem.asWarning()).isPresent())
+        .filter(problem -> LintRule.of(problem).isPresent())
         .forEach(found::add);
     found.addAll(
         OverriddenVariables.in(
@@ -333,11 +340,12 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         .map(problem ->
             LintRule.of(problem)
                 .map(rule ->
-                    Diagnostic.warning(
-                            problem.summary() + " [" + rule.id() + "]",
-                            problem.place(),
-                            problem.detail())
-                        .withContext(problem.context()))
+                    new Diagnostic(
+                        problem.severity(),
+                        problem.summary() + " [" + rule.id() + "]",
+                        problem.place(),
+                        problem.context(),
+                        problem.detail()))
                 .orElse(problem))
         .toList();
   }
@@ -363,10 +371,12 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     return options.strict() || LintRule.of(warning).filter(options.failing()::contains).isPresent();
   }
 
-  private static Stream<LintRule> rule(String id) {
-    if (!LintRule.isAccepted(id)) {
-      throw new BadInputException("Unknown rule", LintRule.unknown(id));
-    }
-    return LintRule.named(id).stream();
+  private static List<LintRule> rules(List<String> ids) {
+    Diagnostics problems = new Diagnostics();
+    ids.stream()
+        .filter(id -> !LintRule.isAccepted(id))
+        .forEach(id -> problems.addError("Unknown rule", LintRule.unknown(id)));
+    problems.throwIfErrors();
+    return ids.stream().flatMap(id -> LintRule.named(id).stream()).toList();
   }
 }

@@ -16,7 +16,7 @@ import dev.plumb.cli.run.SavedPlans;
 import dev.plumb.cli.run.StartAtTask;
 import dev.plumb.cli.run.TaskConfirmation;
 import dev.plumb.cli.run.UnknownTags;
-import dev.plumb.cli.run.VariableWarnings;
+import dev.plumb.cli.run.VariableChecks;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
@@ -446,12 +446,13 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
         new VarsPrompts(environment.prompter(), environment.redaction())
             .resolve(read.first(), hosts.run().extraVars().keySet());
     environment.printProblems(UnknownTags.check(playbooks, hosts));
-    new VariableWarnings(
+    new VariableChecks(
             read.first(),
             read.second().current().vars().values(),
             hosts.run().extraVars(),
+            hosts.project().skipped(),
             environment)
-        .print();
+        .require();
     return new PlaybookRunner(
             hosts, options.reporting(), options.confirmTasks(), modules, environment)
         .showingProgress(runner -> runLoaded(options, runner, playbooks, read.second(), recorders));

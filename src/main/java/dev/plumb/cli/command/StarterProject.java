@@ -46,7 +46,7 @@ final class StarterProject {
     files.add(
         "plumb.yml",
         read("project/plumb.yml", ROLE)
-            + "inventory: inventory/hosts.yml\nhealth: health.yml\n# What FreeMarker would silently misread is an error.\nstrict_templates: true\n"
+            + "inventory: inventory/hosts.yml\nhealth: health.yml\n"
             + projectSetting(directory));
     files.add("inventory/hosts.yml", read("project/inventory/hosts.yml", ROLE));
     files.add("site.yml", schemaHint("") + read("project/site.yml", ROLE));

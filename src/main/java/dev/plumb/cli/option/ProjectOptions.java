@@ -1,6 +1,7 @@
 package dev.plumb.cli.option;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
@@ -16,14 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The options that say where roles are, and how the files of a project are read. */
 public record ProjectOptions(
-    ProjectLayout layout, Optional<AnsibleProject> ansible, boolean strictTemplates) {
+    ProjectLayout layout, Optional<AnsibleProject> ansible, SkippedRules skipped) {
 
   static final String ANSIBLE = "--ansible";
   static final String CONTENT = "--ansible-content";
@@ -34,7 +37,7 @@ public record ProjectOptions(
   /** No option is given. */
   public static final ProjectOptions DEFAULT =
       new ProjectOptions(
-          ProjectLayout.withRoles(List.of(Path.of("roles"))), Optional.empty(), false);
+          ProjectLayout.withRoles(List.of(Path.of("roles"))), Optional.empty(), SkippedRules.NONE);
 
   public static void declare(CommandSpec spec) {
     Flags.flag(
@@ -42,10 +45,13 @@ public record ProjectOptions(
     Flags.values(spec, "DIR", "Read only this directory as Ansible content.", CONTENT);
     Flags.flag(spec, "Run Ansible's modules and plugins where plumb has none.", PLUGINS);
     Flags.values(spec, "DIR", "Search this directory for roles as well.", ROLES);
-    Flags.flag(
-        spec,
-        "Refuse expressions that FreeMarker misreads (docs/guide/templates.md).",
-        STRICT_TEMPLATES);
+    // Stored plans and runs, and the settings that init wrote, name it.
+    spec.addOption(
+        OptionSpec.builder(STRICT_TEMPLATES)
+            .arity("0")
+            .description("It has no effect.")
+            .hidden(true)
+            .build());
     Flags.values(
         spec,
         "DIRS",
@@ -72,12 +78,15 @@ public record ProjectOptions(
     List<Path> content = directories(given, CONTENT, environment);
     boolean whole = Flags.has(given, ANSIBLE);
     boolean plugins = Flags.has(given, PLUGINS);
+    List<String> rules = Flags.all(given, "--skip-rule");
+    SkippedRules skipped =
+        new SkippedRules(
+            Set.copyOf(rules.isEmpty() ? ProjectSettings.words("skip_rules", environment) : rules));
     if (!whole) {
       roles.add(Path.of("roles"));
     }
     if (!whole && !plugins && content.isEmpty()) {
-      return new ProjectOptions(
-          ProjectLayout.withRoles(roles), Optional.empty(), Flags.has(given, STRICT_TEMPLATES));
+      return new ProjectOptions(ProjectLayout.withRoles(roles), Optional.empty(), skipped);
     }
     AnsibleProject project =
         new AnsibleProject(
@@ -94,7 +103,7 @@ public record ProjectOptions(
                 ? settings.get()
                 : AnsibleConfig.defaults(environment.workingDirectory(), environment.variables()),
             environment.variables().getOrDefault("PATH", ""));
-    return new ProjectOptions(project, Optional.of(project), Flags.has(given, STRICT_TEMPLATES));
+    return new ProjectOptions(project, Optional.of(project), skipped);
   }
 
   static AnsibleConfig config(ProcessEnvironment environment) {

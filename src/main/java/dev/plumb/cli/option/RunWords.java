@@ -41,7 +41,7 @@ public final class RunWords {
           "--(inventory(-file)?|limit|extra-vars|connection|user|private-key|key-file|host-keys|become-(user|method)|ssh-(common|extra)-args|vault-id|[a-z]+-password-file|roles-path|module-path|ansible-content)");
 
   private static final Pattern WITHOUT_VALUE =
-      Pattern.compile("--(ansible(-plugins)?|become|strict-templates|undo-on-failure|ask-[a-z-]+)");
+      Pattern.compile("--(ansible(-plugins)?|become|undo-on-failure|ask-[a-z-]+)");
 
   private RunWords() {}
 

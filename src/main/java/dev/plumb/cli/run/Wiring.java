@@ -169,7 +169,7 @@ public final class Wiring {
         access,
         connector,
         warning -> {
-          if (!events.equals(SILENT) && !VariableWarnings.isSkipped(warning, environment)) {
+          if (!events.equals(SILENT)) {
             print.accept(warning);
           }
         });
@@ -203,8 +203,7 @@ public final class Wiring {
   private static Templates templates(
       ControllerAccess access, ProjectOptions project, Consumer<Diagnostic> warnings) {
     Templates templates =
-        new Templates(
-            access, Wiring::translated, new TemplateTraps(project.strictTemplates(), warnings));
+        new Templates(access, Wiring::translated, new TemplateTraps(project.skipped(), warnings));
     return project.ansible().isPresent()
         ? templates.with(project.ansible().get().jinjaPlugins())
         : templates;

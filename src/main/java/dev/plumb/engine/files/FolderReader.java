@@ -1,6 +1,8 @@
 package dev.plumb.engine.files;
 
 import dev.plumb.diagnostic.Ciphertext;
+import dev.plumb.diagnostic.ConflictMarkers;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.remote.FileFingerprint;
 import dev.plumb.remote.PlacementFunctions;
@@ -23,6 +25,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +42,7 @@ final class FolderReader extends SimpleFileVisitor<Path> {
 
   private final Path folder;
   private final IgnoreRules ignored;
+  private final List<Diagnostic> conflicts = Collections.synchronizedList(new ArrayList<>());
   private final List<FileTree.Entry> entries = new ArrayList<>();
   private final Map<Path, Long> sizes = new HashMap<>();
   private final Set<String> encrypted = ConcurrentHashMap.newKeySet();
@@ -47,8 +51,9 @@ final class FolderReader extends SimpleFileVisitor<Path> {
    * What a directory contains.
    *
    * @param encrypted the paths of the entries that are encrypted files
+   * @param conflicts the merges that git has left in its files
    */
-  record Contents(FileTree tree, Set<String> encrypted) {}
+  record Contents(FileTree tree, Set<String> encrypted, List<Diagnostic> conflicts) {}
 
   private FolderReader(Path folder, IgnoreRules ignored) {
     this.folder = folder;
@@ -90,7 +95,8 @@ final class FolderReader extends SimpleFileVisitor<Path> {
       throw e.getCause();
     }
     reader.entries.sort(Comparator.comparing(FileTree.Entry::path));
-    return new Contents(new FileTree(folder.toString(), reader.entries), reader.encrypted);
+    return new Contents(
+        new FileTree(folder.toString(), reader.entries), reader.encrypted, reader.conflicts);
   }
 
   @Override
@@ -130,10 +136,16 @@ final class FolderReader extends SimpleFileVisitor<Path> {
       if (Ciphertext.isVault(beginning) || Ciphertext.isGitCrypt(beginning)) {
         encrypted.add(name.toString());
       }
-      Content content =
-          size <= MAX_INLINE_SIZE && (name.getNameCount() <= 2 || name.endsWith(".rsync-filter"))
-              ? new Content.Inline(Bytes.of(in.readAllBytes()))
-              : digest(path, size, in);
+      ConflictMarkers markers = new ConflictMarkers();
+      Content content;
+      if (size <= MAX_INLINE_SIZE && (name.getNameCount() <= 2 || name.endsWith(".rsync-filter"))) {
+        byte[] bytes = in.readAllBytes();
+        markers.read(bytes, bytes.length);
+        content = new Content.Inline(Bytes.of(bytes));
+      } else {
+        content = digest(path, size, in, markers);
+      }
+      conflicts.addAll(markers.found(path.toString()));
       return new FileTree.Entry.File(name.toString(), content, mode(path));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -159,14 +171,14 @@ final class FolderReader extends SimpleFileVisitor<Path> {
   }
 
   /** Computes a file's size and digest. */
-  static Content.LocalFile digest(Path path) throws IOException {
+  static Content.LocalFile digest(Path path, ConflictMarkers markers) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
-      return digest(path, Files.size(path), in);
+      return digest(path, Files.size(path), in, markers);
     }
   }
 
-  private static Content.LocalFile digest(Path path, long expected, InputStream in)
-      throws IOException {
+  private static Content.LocalFile digest(
+      Path path, long expected, InputStream in, ConflictMarkers markers) throws IOException {
     MessageDigest digest = Sha256.digest(expected);
     Optional<MessageDigest> fast =
         expected < PlacementFunctions.LARGE
@@ -176,6 +188,7 @@ final class FolderReader extends SimpleFileVisitor<Path> {
     long size = 0;
     for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
       digest.update(buffer, 0, n);
+      markers.read(buffer, n);
       if (fast.isPresent()) {
         fast.get().update(buffer, 0, n);
       }

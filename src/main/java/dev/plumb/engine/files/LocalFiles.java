@@ -1,12 +1,15 @@
 package dev.plumb.engine.files;
+import dev.plumb.language.dialect.AnsibleRule;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.ConflictMarkers;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.project.playbook.Play;
@@ -25,16 +28,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -53,7 +53,7 @@ public final class LocalFiles {
   private final ControlPaths paths;
   private final EncryptedSources encrypted;
   private final BiFunction<String, Place, String> decryption;
-  private final BlockingQueue<Diagnostic> warnings = new LinkedBlockingQueue<>();
+
   private final Map<Path, Content> files = new ConcurrentHashMap<>();
   private final BiConsumer<String, Sha256> observer;
   private final Map<Path, Content> storedFiles = new ConcurrentHashMap<>();
@@ -65,6 +65,11 @@ public final class LocalFiles {
 
   /** The state in which each file was read. */
   private final Map<Path, String> states = new ConcurrentHashMap<>();
+
+  /** The unresolved merges in each file or directory that was read. */
+  private final Map<Path, List<Diagnostic>> conflicts = new ConcurrentHashMap<>();
+
+  private final SkippedRules skipped;
 
   /** What earlier tasks of a check would write. */
   private final Set<Path> pending = ConcurrentHashMap.newKeySet();
@@ -81,7 +86,9 @@ public final class LocalFiles {
   public LocalFiles(
       BiConsumer<String, Sha256> observer,
       BiFunction<String, Place, String> decryption,
-      ControlPaths paths) {
+      ControlPaths paths,
+      SkippedRules skipped) {
+    this.skipped = skipped;
     this.paths = paths;
     this.encrypted = new EncryptedSources(paths);
     this.observer = observer;
@@ -154,17 +161,26 @@ public final class LocalFiles {
   public FileSource source(String name, Task task, Play play, Place place, boolean decrypts) {
     Path path = requireKnown(find(name, "files", task, play, place, Files::exists, paths));
     if (!Files.isDirectory(path)) {
-      Content content = decrypts ? file(name, task, play, place) : storedFile(path, place);
+      Content content =
+          decrypts ? file(name, task, play, place) : merged(storedFile(path, place), path, task);
       return FileSource.upload(name, content, mode(path, place));
     }
-    return tree(name, path, place, decrypts);
+    FileSource tree = tree(name, path, place, decrypts);
+ // A playbook for Ansible can rely on the delivery of a foreign tree, with its test data.
+ return AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language()) ? tree : merged(tree, path, task);
+  }
+
+  /** Returns what was read from a path, unless it has a conflict that the task does not mean. */
+  private <T> T merged(T read, Path path, Task task) {
+    skipped.refuse(conflicts.getOrDefault(path, List.of()), task.location().place());
+    return read;
   }
 
   /** Returns the directory that the name of a template leads to; empty if it is a file. */
   public Optional<FileSource.Folder> templateTree(String name, Task task, Play play, Place place) {
     return Optional.of(find(name, "templates", task, play, place, Files::exists, paths))
         .filter(Files::isDirectory)
-        .map(path -> tree(name, requireKnown(path), place, true));
+        .map(path -> merged(tree(name, requireKnown(path), place, true), path, task));
   }
 
   private FileSource.Folder tree(String name, Path path, Place place, boolean decrypts) {
@@ -210,7 +226,7 @@ public final class LocalFiles {
         path,
         found -> {
           try {
-            Content file = FolderReader.digest(found);
+            Content file = digest(found);
             encrypted.add(found, file);
             observer.accept(found.toString(), file.sha256());
             return file;
@@ -228,6 +244,7 @@ public final class LocalFiles {
       FolderReader.Contents followed = hasLinks ? FolderReader.readFollowingLinks(folder) : links;
       observer.accept(folder.toString(), followed.tree().sha256());
       encrypted.addTree(folder, followed.tree());
+      conflicts.put(folder, List.copyOf(followed.conflicts()));
       if (!decrypts) {
         return new Trees(followed.tree(), links.tree());
       }
@@ -253,15 +270,17 @@ public final class LocalFiles {
   /** A file for {@code copy}: in the role's or the playbook's {@code files}, or beside the task. */
   public Content file(String name, Task task, Play play, Place place) {
     Path path = requireKnown(find(name, "files", task, play, place, Files::isRegularFile, paths));
-    return read(
-        files,
-        path,
-        found -> {
-          Content file = content(found, place);
-          encrypted.add(found, file);
-          observer.accept(found.toString(), file.sha256());
-          return file;
-        });
+    Content content =
+        read(
+            files,
+            path,
+            found -> {
+              Content file = content(found, place);
+              encrypted.add(found, file);
+              observer.accept(found.toString(), file.sha256());
+              return file;
+            });
+    return merged(content, path, task);
   }
 
   /** The text of what {@link #file} returns. */
@@ -320,7 +339,8 @@ public final class LocalFiles {
 
   /** A template: in the role's or the playbook's {@code templates}, or beside the task. */
   public SourceText template(String name, Task task, Play play, Place place) {
-    return template(find(name, "templates", task, play, place, Files::isRegularFile, paths), place);
+    Path path = find(name, "templates", task, play, place, Files::isRegularFile, paths);
+    return merged(template(path, place), path, task);
   }
 
   /** A template in what {@link #templateTree} has returned. */
@@ -338,7 +358,7 @@ public final class LocalFiles {
             observer.accept(found.toString(), stored.sha256());
             Bytes content = decrypted(found, place).map(Content.Inline::bytes).orElse(stored);
             String text = TextDecoder.decode(content.toArray());
-            ConflictMarkers.in(found.toString(), text).ifPresent(warnings::add);
+            conflicts.put(found, ConflictMarkers.in(found.toString(), text));
             return new SourceText(found.toString(), text);
           } catch (IOException e) {
             throw unreadable(found, e, place);
@@ -365,28 +385,32 @@ public final class LocalFiles {
   public FileTree folder(String name, String ignoreFile, Task task, Play play, Place place) {
     Path path = requireKnown(find(name, "files", task, play, place, Files::isDirectory, paths));
     uses.ifPresent(user -> user.accept(path));
-    return folders.computeIfAbsent(
-        path,
-        found -> {
-          try {
-            FolderReader.Contents contents = FolderReader.read(paths.locateTree(found), ignoreFile);
-            if (!contents.encrypted().isEmpty()) {
-              // Decrypted, it could get into an image that others can read.
-              throw new BadInputException(
-                  "Encrypted file",
-                  place,
-                  "%s is encrypted. Exclude it%s, or copy the directory to the host with the module \"copy\", which decrypts it."
-                      .formatted(
-                          found.resolve(Collections.min(contents.encrypted())),
-                          ignoreFile.isEmpty() ? "" : " in " + ignoreFile));
-            }
-            FileTree tree = contents.tree();
-            observer.accept(found.toString(), tree.sha256());
-            return tree;
-          } catch (IOException e) {
-            throw unreadable(found, e, place);
-          }
-        });
+    FileTree read =
+        folders.computeIfAbsent(
+            path,
+            found -> {
+              try {
+                FolderReader.Contents contents =
+                    FolderReader.read(paths.locateTree(found), ignoreFile);
+                if (!contents.encrypted().isEmpty()) {
+                  // Decrypted, it could get into an image that others can read.
+                  throw new BadInputException(
+                      "Encrypted file",
+                      place,
+                      "%s is encrypted. Exclude it%s, or copy the directory to the host with the module \"copy\", which decrypts it."
+                          .formatted(
+                              found.resolve(Collections.min(contents.encrypted())),
+                              ignoreFile.isEmpty() ? "" : " in " + ignoreFile));
+                }
+                conflicts.put(found, List.copyOf(contents.conflicts()));
+                FileTree tree = contents.tree();
+                observer.accept(found.toString(), tree.sha256());
+                return tree;
+              } catch (IOException e) {
+                throw unreadable(found, e, place);
+              }
+            });
+    return AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language()) ? read : merged(read, path, task);
   }
 
   /**
@@ -451,10 +475,17 @@ public final class LocalFiles {
                 : " is a pipe, a socket or a device."));
   }
 
+  private Content digest(Path path) throws IOException {
+    ConflictMarkers markers = new ConflictMarkers();
+    Content file = FolderReader.digest(path, markers);
+    conflicts.put(path, markers.found(path.toString()));
+    return file;
+  }
+
   private Content content(Path path, Place place) {
     Optional<Content.Inline> decrypted = decrypted(path, place);
     try {
-      return decrypted.isPresent() ? decrypted.get() : FolderReader.digest(path);
+      return decrypted.isPresent() ? decrypted.get() : digest(path);
     } catch (IOException e) {
       throw unreadable(path, e, place);
     }
@@ -465,23 +496,14 @@ public final class LocalFiles {
     try {
       byte[] beginning = InputFile.beginning(path);
       if (Ciphertext.isVault(beginning)) {
-        String text = InputFile.text(path);
-        return Optional.of(new Content.Inline(Bytes.utf8(decrypt(text, path, place))));
+        String text = decrypt(InputFile.text(path), path, place);
+        conflicts.put(path, ConflictMarkers.in(path.toString(), text));
+        return Optional.of(new Content.Inline(Bytes.utf8(text)));
       }
-      String end = end(path);
-      if (Files.size(path) <= END) {
-        ConflictMarkers.in(path.toString(), end).ifPresent(warnings::add);
-      }
-      Optional<String> problem = Ciphertext.ofOtherProgram(Bytes.of(beginning).utf8() + end);
-      if (problem.isPresent() && !Ciphertext.isGitCrypt(beginning)) {
-        // Unlike a file of a locked repository, it can be meant for a host that has the key.
-        warnings.add(
-            Diagnostic.warning(
-                "File stays encrypted",
-                place,
-                path
-                    + " is encrypted by sops, which plumb cannot decrypt, so the host gets it as it is. If that is intended, use \"copy\" with \"decrypt: false\"."));
-      } else if (problem.isPresent()) {
+      Optional<String> problem = Ciphertext.ofOtherProgram(Bytes.of(beginning).utf8() + end(path));
+      // A playbook for Ansible can deliver a file of sops to a host that has the key.
+      if (problem.isPresent()
+          && (Ciphertext.isGitCrypt(beginning) || !AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(place.language()))) {
         throw new BadInputException(
             "Encrypted file",
             place,
@@ -522,12 +544,5 @@ public final class LocalFiles {
         e instanceof TextDecoder.NotTextException
             ? path + " " + e.getMessage() + " The module \"copy\" delivers a file as it is."
             : path + " cannot be read: " + e.getMessage() + ".");
-  }
-
-  /** Returns the warnings about the files that were read since the last call. */
-  public List<Diagnostic> takeWarnings() {
-    List<Diagnostic> taken = new ArrayList<>();
-    warnings.drainTo(taken);
-    return taken;
   }
 }

@@ -8,6 +8,7 @@ import dev.plumb.language.template.Templates;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
+import dev.plumb.value.WrittenScalars;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,12 @@ record CommandLimits(
     for (Value layer : task.inherited().environment()) {
       Value rendered =
           templates.omits(layer, scope) ? Value.Entries.EMPTY : templates.render(layer, scope);
+
+      if (!AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language())) {
+        rendered.forEachScalar(
+            part -> templates.skipped().refuse(WrittenScalars.otherWord(part), scope.taskPlace()));
+        rendered = WrittenScalars.asTyped(rendered);
+      }
       if (!(rendered instanceof Value.Entries entries)) {
         throw new BadInputException(
             "Invalid environment",

@@ -524,6 +524,9 @@ public final class Preparer {
                           runAs,
                           implied,
                           true));
+      if (!task.has(TaskFlag.KEEPS_TEMPLATES) && !task.has(ModuleTrait.SETS_VARIABLES)) {
+        new WidenedRemoval(task, index, templates, scope).refuse();
+      }
       Query query =
           module instanceof TaskModule<S, T> alone
               ? Query.of(

@@ -1,6 +1,7 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
@@ -14,7 +15,6 @@ import dev.plumb.engine.vars.HostVars;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Templates;
 import dev.plumb.module.ArgContext;
-import dev.plumb.module.CorrectedTemplate;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.RunContext;
@@ -159,19 +159,13 @@ record RenderedArgs(
     }
     SourceText file = templates.drafted(files.template(tree, entry, place)).in(place.language());
     String name = Path.of(folder, path).toString();
-    String text = templates.renderFile(name, file, taskArgs(place), scope);
     return new FileTree.Entry.File(
-        path, Content.utf8(templates.corrected(file, () -> text).orElse(text)), mode);
+        path, Content.utf8(templates.renderFile(name, file, taskArgs(place), scope)), mode);
   }
 
   @Override
-  public CorrectedTemplate corrected(Content rendered, String name, Place place) {
-    if (!(rendered instanceof Content.Inline(Bytes text))) {
-      return CorrectedTemplate.NONE;
-    }
-    SourceText file = templateFile(name, place);
-    return new CorrectedTemplate(
-        templates.corrected(file.in(place.language()), text::text).map(Content::utf8));
+  public void refuse(List<Diagnostic> mistakes) {
+    templates.skipped().refuse(mistakes, scope.taskPlace());
   }
 
   private SourceText templateFile(String name, Place place) {

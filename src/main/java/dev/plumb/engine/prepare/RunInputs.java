@@ -11,6 +11,7 @@ import dev.plumb.project.playbook.Task;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -140,9 +141,9 @@ public final class RunInputs {
     }
   }
 
-  /** Returns the warnings about the files and variables that were read since the last call. */
+  /** Returns the warnings about the variables that were read since the last call. */
   public List<Diagnostic> takeWarnings() {
-    List<Diagnostic> warnings = files.takeWarnings();
+    List<Diagnostic> warnings = new ArrayList<>();
     run.takeWarnings(warnings);
     return warnings;
   }

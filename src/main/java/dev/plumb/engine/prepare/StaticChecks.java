@@ -3,13 +3,13 @@ package dev.plumb.engine.prepare;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.engine.vars.ConnectionRules;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Templates;
-import dev.plumb.module.Argument;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Play;
@@ -85,7 +85,7 @@ public final class StaticChecks {
   /** The tasks of a block or a role share its keywords, and so their mistakes. */
   private List<Diagnostic> eachOnce() {
     Set<List<Object>> seen = new HashSet<>();
-    return found.stream()
+    return templates.skipped().remaining(List.copyOf(found), Place.NONE).stream()
         .filter(each -> seen.add(List.of(ProblemKind.identity(each), each.severity())))
         .toList();
   }
@@ -141,21 +141,25 @@ public final class StaticChecks {
               modules));
       Stream.concat(expressions(task), entry.get().reader().expressions(task.args()).stream())
           .forEach(value -> problems.addAll(templates.checkExpression(value)));
-      strings(task, entry.get().reader().args())
-          .forEach(value -> problems.addAll(templates.checkStrings(value)));
+
       if (all || task.inherited().when().stream().allMatch(WhenCondition::isTrue)) {
         Stream.concat(templates(task), ofRole(task).filter(checked::add))
             .forEach(value -> problems.addAll(templates.check(value)));
       }
     }
-    Stream.concat(templates(task), ofRole(task))
+    templates(task)
+        .forEach(value -> problems.addAll(templates.checkJinja(value, name -> isVariable(name, task))));
+    // Only a rendering shows whether a variable of the role is used.
+    ofRole(task)
         .flatMap(value -> templates.checkJinja(value, name -> isVariable(name, task)).stream())
         .filter(problem -> all || !problem.isError())
         .forEach(problems::add);
+problems.addAll(new MisreadValues(templates.skipped()).in(task));
     if (allHandlers) {
       checkNotifications(task, handlers, problems);
     }
-    for (Diagnostic problem : problems.all()) {
+    for (Diagnostic problem :
+        templates.skipped().remaining(problems.all(), task.location().place())) {
       String context = "in task \"" + task.name() + "\"";
       Diagnostic located =
           problem.context().isEmpty() || problem.context().startsWith(context)
@@ -220,19 +224,6 @@ public final class StaticChecks {
                 .flatMap(block -> block.serial().orElseThrow().sizes().stream()),
             task.inherited().environment().stream())
         .flatMap(values -> values);
-  }
-
-  /** Returns the values of a task that are used as strings, whatever their type. */
-  private static Stream<Value> strings(Task task, List<Argument> args) {
-    Value.Entries given = task.args() instanceof Value.Entries all ? all : Value.Entries.EMPTY;
-    return Stream.concat(
-        task.inherited().environment().stream(),
-        args.stream()
-            .flatMap(arg ->
-                arg.names().stream()
-                    .flatMap(name -> given.get(name).stream())
-                    .filter(value -> value instanceof Value.Num || value instanceof Value.Bool)
-                    .filter(_ -> arg.takesAnyText())));
   }
 
   private static Stream<Value> expressions(Task task) {

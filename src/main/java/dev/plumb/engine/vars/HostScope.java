@@ -155,10 +155,7 @@ public final class HostScope implements Scope {
   private VaryingValues varying(Optional<Supplier<String>> purpose) {
     return run.kept().isEmpty()
         ? VaryingValues.FRESH
-        : new KeptRendering(
-            run.kept().get(),
-            task.map(each -> each.location().place()).orElse(Place.NONE),
-            purpose);
+        : new KeptRendering(run.kept().get(), taskPlace(), purpose);
   }
 
   @Override
@@ -169,6 +166,11 @@ public final class HostScope implements Scope {
   /** Returns the host whose variables these are, also if the task is delegated. */
   public HostName host() {
     return host.host();
+  }
+
+  @Override
+  public Place taskPlace() {
+    return task.map(each -> each.location().place()).orElse(Place.NONE);
   }
 
   /** Sets the host that the task is delegated to, whose variables it also sees. */

@@ -8,6 +8,9 @@ import dev.plumb.diagnostic.Language;
  */
 public enum AnsibleRule {
   // Playbooks
+  MISTAKES_ARE_OBEYED(
+      "a value that YAML misreads, a file of sops, conflict markers in a copied directory, a block of `blockinfile` without its end",
+      "give Ansible's result instead of [an error](lint.md)"),
   EMPTY_HOST_LIST_IS_REPORTED(
       "`hosts` with an expression that gives an empty list",
       "is a warning even if other plays have hosts"),
@@ -186,6 +189,7 @@ public enum AnsibleRule {
       "return `diff` in diff mode, with Ansible's keys except `path_content`"),
 
   // Modules
+  
   INVENTORY_ADDITION_IS_CHANGE(
       "`add_host`, `group_by`", "report an addition as a change, except in a check"),
   APACHE_CHECKS_CONFIGURATION(

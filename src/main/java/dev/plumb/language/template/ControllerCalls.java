@@ -2,6 +2,7 @@ package dev.plumb.language.template;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.language.function.python.PyError;
 import dev.plumb.language.jinja.syntax.Expr;
@@ -32,7 +33,8 @@ public final class ControllerCalls {
   private static final Pattern FUNCTION =
       Pattern.compile("(?<![\\w.?])(env|pipe|password|(file|fileglob)(?=\\(\"~/))\\(");
 
-  private final TemplateCompiler compiler = new TemplateCompiler(new TemplateTraps(false, _ -> {}));
+  private final TemplateCompiler compiler =
+      new TemplateCompiler(new TemplateTraps(SkippedRules.NONE, _ -> {}));
 
   public static boolean mayBeIn(String text) {
     return HINTS.stream().anyMatch(text::contains);

@@ -2,6 +2,7 @@ package dev.plumb.language.template;
 
 import dev.plumb.diagnostic.FreeMarkerSyntax;
 import dev.plumb.value.Value;
+import dev.plumb.value.WrittenScalars;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -148,6 +149,6 @@ final class FastTemplate {
         value instanceof Value.Num number
             && number.exact() instanceof Long whole
             && Math.abs(whole) < LARGE;
-    return plain ? String.valueOf(value) : null;
+    return plain && value != null ? WrittenScalars.asTyped(value).toString() : null;
   }
 }

@@ -1,7 +1,8 @@
 package dev.plumb.language.template;
 
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.ConflictMarkers;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
@@ -25,6 +26,7 @@ import dev.plumb.language.template.function.ValueFunctions;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
+import dev.plumb.value.WrittenScalars;
 import freemarker.core.Operands;
 import freemarker.template.TemplateModel;
 import java.util.ArrayList;
@@ -128,9 +130,13 @@ public final class Functions {
             "It requires %s, but was called with %d. Usage:\n    %s"
                 .formatted(howMany(), args.size(), function.signature()));
       }
+      if (!args.isEmpty() && !(args.getFirst() instanceof Value.Text) && takesText()) {
+        rendering.inserted(args.getFirst());
+        args.set(0, WrittenScalars.asTyped(args.getFirst()));
+      }
       try {
         Value result = function.body().call(args, this);
-        warnOfTypes(args, result);
+        refuseTraps(args, result);
         Redaction redaction = rendering.redaction();
         args.stream()
             .filter(arg -> arg instanceof Value.Text && redaction.isSecret(arg.toString()))
@@ -164,10 +170,7 @@ public final class Functions {
             case "ternary" -> missing && index == 0;
             // Results lack some keys that are null or false in Ansible.
             case "truthy", "bool" -> missing && name.isPresent();
-            default ->
-                missing
-                    || (index == 0
-                        && function.signature().matches("\\w+\\((text|path|password).*"));
+            default -> missing || (index == 0 && takesText());
           };
       if (rejected) {
         throw new BadInputException(
@@ -175,6 +178,10 @@ public final class Functions {
             "Argument %d of the function \"%s\" has no value. Set the variable, or specify a default:\n    %s!\"...\""
                 .formatted(index + 1, function.name(), name.orElse("NAME")));
       }
+    }
+
+    private boolean takesText() {
+      return function.signature().matches("\\w+\\((text|path|password).*");
     }
 
     /** What a function makes of a secret is secret too. */
@@ -202,18 +209,31 @@ public final class Functions {
           kind.summary(), "The function \"" + function.name() + "\" failed. " + detail);
     }
 
-    private void warnOfTypes(List<Value> args, Value result) {
+    private void refuseTraps(List<Value> args, Value result) {
       if (function.name().equals("contains")
           && result.equals(Value.bool(false))
           && args.getFirst() instanceof Value.Items items) {
         rendering.checks().ifPresent(checks -> checks.notFound(items.list(), args.get(1), place()));
       }
-      if (function.name().equals("truthy")
-          && args.getFirst() instanceof Value.Text text
-          && text.text().equalsIgnoreCase("false")) {
-        warn(
-            ProblemKind.MIXED_OPERANDS.summary(),
-            "truthy() is true for the string \"false\", which -e and INI inventories set. Write bool() instead.");
+      if (args.isEmpty() || !(args.getFirst() instanceof Value.Text text)) {
+        return;
+      }
+      // A setting such as "no" is often tested for being set at all.
+      boolean isSwitch = function.name().equals("ternary") || OperandChecks.isUntyped(text);
+      if ((function.name().equals("truthy") || function.name().equals("ternary"))
+          && text.text().matches(isSwitch ? "(?i)false|no|off|0" : "(?i)false")) {
+        refuse(
+            LintRule.MIXED_OPERANDS,
+            "%s() takes the string \"%s\" as true, because it is not empty. -e and INI inventories set such strings. Convert the value:\n    %s"
+                .formatted(
+                    function.name(),
+                    text,
+                    function.name().equals("truthy")
+                        ? "bool(VALUE)"
+                        : "ternary(bool(VALUE), ...)"));
+      }
+      if (function.name().equals("file") && result instanceof Value.Text content) {
+        rendering.refuse(ConflictMarkers.in(text.text(), content.text()));
       }
     }
 
@@ -222,8 +242,8 @@ public final class Functions {
     }
 
     @Override
-    public void warn(String summary, String detail) {
-      rendering.warn(Diagnostic.warning(summary, place(), detail));
+    public void refuse(LintRule rule, String detail) {
+      rendering.refuse(List.of(rule.mistake(place(), detail)));
     }
 
     @Override
@@ -259,7 +279,7 @@ public final class Functions {
 
     @Override
     public String render(String path, String text) {
-      return rendering.file(TemplateSource.file(new SourceText(path, text)), false);
+      return rendering.file(TemplateSource.file(new SourceText(path, text)));
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.plumb.language.template;
 
+import dev.plumb.diagnostic.ConflictMarkers;
 import dev.plumb.diagnostic.SourceText;
 import freemarker.cache.TemplateLoader;
 import freemarker.core.Environment;
-import freemarker.core.FirstDirective;
 import freemarker.core.Misreading;
 import freemarker.template.Template;
 import java.io.Reader;
@@ -27,17 +27,14 @@ final class IncludedTemplates implements TemplateLoader {
     environment.setCustomState(RENDERING, rendering);
   }
 
-  /** Reports what FreeMarker misreads in a template that the current one includes. */
-  static void reportTraps(Template included, Optional<FirstDirective> indented) {
+  /** Refuses the mistakes of a template that the current one includes. */
+  static void refuseMistakes(Template included) {
     if (Environment.getCurrentEnvironment().getCustomState(RENDERING)
         instanceof Rendering rendering) {
-      List<Misreading> found = rendering.compiler().traps().in(included, indented);
-      rendering
-          .compiler()
-          .traps()
-          .report(
-              Objects.requireNonNull(rendering.included().get(included.getSourceName())),
-              new TemplateCompiler.Compiled(included, false, 0, found, indented, true));
+      String name = included.getSourceName();
+      TemplateSource written = Objects.requireNonNull(rendering.included().get(name));
+      rendering.refuse(ConflictMarkers.in(name, written.text()));
+      rendering.refuse(TemplateTraps.mistakes(written, Misreading.in(included), 0));
     }
   }
 
@@ -48,15 +45,15 @@ final class IncludedTemplates implements TemplateLoader {
       return null;
     }
     List<String> folders = rendering.scope().folders("templates");
-    Optional<String> text =
+    Optional<TemplateSource> written =
         rendering
             .controller()
             .find(name, folders)
-            .map(path -> rendering.controller().file(path, folders));
-    // Its lines are not shown, because the file may have been encrypted.
-    text.ifPresent(found ->
-        rendering.included().put(name, TemplateSource.file(SourceText.hidden(name, found))));
-    return text.orElse(null);
+            .map(path -> rendering.controller().file(path, folders))
+            // Its lines are not shown, because the file may have been encrypted.
+            .map(text -> TemplateSource.file(SourceText.hidden(name, text)));
+    written.ifPresent(found -> rendering.included().put(name, found));
+    return written.map(TemplateSource::text).orElse(null);
   }
 
   @Override

@@ -2,6 +2,8 @@ package dev.plumb.language.template;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.FreeMarkerSyntax;
+import dev.plumb.diagnostic.LintRule;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.value.JinjaExpression;
 import java.util.List;
@@ -59,14 +61,12 @@ record JinjaAdvice(Function<String, Optional<String>> translation) {
   /** FreeMarker reads one bar as "or", so it ignores a filter after a value that is true. */
   Optional<Diagnostic> ofBar(TemplateSource written) {
     return firstFilter(written)
-        .map(index ->
-            added(
-                Diagnostic.warning(
-                    ProblemKind.MIXED_OPERANDS.summary(),
-                    written.placeOf(index, 1),
-                    "\"|\" means \"or\", and applies no filter."),
-                written,
-                index));
+        .map(index -> {
+          Place place = written.placeOf(index, 1);
+          Diagnostic bare =
+              LintRule.MIXED_OPERANDS.warning(place, "\"|\" means \"or\", and applies no filter.");
+          return LintRule.MIXED_OPERANDS.mistake(place, added(bare, written, index).detail());
+        });
   }
 
   /** Returns the index of the first filter that can follow a boolean. */

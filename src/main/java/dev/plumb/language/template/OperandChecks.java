@@ -1,10 +1,11 @@
 package dev.plumb.language.template;
 
-import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.Value;
+import dev.plumb.value.WrittenScalars;
 import freemarker.core.Operands;
 import freemarker.core.Operands.Operand;
 import freemarker.template.SimpleSequence;
@@ -21,8 +22,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns where the type of a value gives an operator of FreeMarker another meaning. The warnings
- * have no values, which may be secret.
+ * Refuses an expression in which the type of a value gives an operator of FreeMarker another
+ * meaning. The errors have no values, which may be secret.
  *
  * @param shift the number of columns added to the first line for FreeMarker
  */
@@ -40,7 +41,7 @@ record OperandChecks(TemplateSource written, int shift, Rendering rendering)
     }
     if (operand.value() instanceof TemplateBooleanModel
         && (toNumber || other.value() instanceof TemplateBooleanModel)) {
-      warn(
+      refuse(
           operand,
           "\"%s\" is true or false, so \"+\" appends that word. To count it, replace it with:",
           "(%s)?then(1, 0)");
@@ -56,9 +57,9 @@ record OperandChecks(TemplateSource written, int shift, Rendering rendering)
         || (isUntyped(text)
             && other.value() instanceof Models.OfText(Value.Text more)
             && isDigits(more))) {
-      warn(
+      refuse(
           operand,
-          "\"%s\" is a string of digits, so \"+\" appends: \"4\" + 1 is 41. If you mean that, begin with \"\" +. To add, replace it with:",
+          "\"%s\" is a string of digits, so \"+\" appends: \"4\" + 1 is 41. To append, begin with \"\" +. To add, replace it with:",
           "%s?number");
     }
     return Optional.empty();
@@ -69,7 +70,7 @@ record OperandChecks(TemplateSource written, int shift, Rendering rendering)
   }
 
   /** Returns whether a value comes from {@code -e NAME=VALUE}. */
-  private static boolean isUntyped(Value.Text text) {
+  static boolean isUntyped(Value.Text text) {
     SourceText source = text.place().source();
     return source.name().equals(ProblemKind.EXTRA_VARS)
         && !source.text().stripLeading().startsWith("{");
@@ -77,23 +78,35 @@ record OperandChecks(TemplateSource written, int shift, Rendering rendering)
 
   @Override
   public void inserted(@Nullable TemplateModel value) {
-    if (value instanceof Models.ValueModel held) {
+    if (value instanceof Models.OfItems joined) {
+      joined.value().list().forEach(rendering::inserted);
+    } else if (value instanceof Models.ValueModel held) {
       rendering.inserted(held.value());
     }
   }
 
   @Override
-  public void formatted(Operand operand) {
-    if (operand.value() instanceof Models.OfNumber number) {
-      inserted(number);
-    } else if (operand.value() instanceof Models.OfText(Value.Text text)
+  public Optional<String> formatted(Operand operand) {
+    if (operand.value() instanceof Models.OfNumber(Value.Num number)) {
+      Optional<String> typed = WrittenScalars.typed(number);
+      if (typed.filter(digits -> digits.matches("0\\d+")).isPresent()) {
+        refuse(
+            operand,
+            "\"%s\" begins with 0, so ?c writes it as an octal number's value. For its digits, write:",
+            "%s");
+      }
+      // Zeros at the end are valid in each format.
+      return typed.filter(digits -> digits.matches("[1-9]\\d*\\.\\d+"));
+    }
+    if (operand.value() instanceof Models.OfText(Value.Text text)
         && isUntyped(text)
         && (isDigits(text) || text.text().matches("true|false"))) {
-      warn(
+      refuse(
           operand,
           "\"%s\" is a string, as -e NAME=VALUE sets it, so ?c puts it in quotes. Remove ?c, or replace the name with:",
           isDigits(text) ? "%s?number" : "bool(%s)");
     }
+    return Optional.empty();
   }
 
   @Override
@@ -113,14 +126,14 @@ record OperandChecks(TemplateSource written, int shift, Rendering rendering)
     notFound(items, scalar(sought), place(list));
   }
 
-  /** Warns if a list has a value only with another type. */
+  /** Refuses a search in a list that has a value only with another type. */
   void notFound(List<Value> items, Value sought, Place place) {
     boolean mayHaveOtherType =
         sought instanceof Value.Text text ? isDigits(text) : sought instanceof Value.Num;
     if (mayHaveOtherType
         && items.stream()
             .anyMatch(item -> item.isScalar() && item.toString().equals(sought.toString()))) {
-      warn(
+      refuse(
           place,
           "The list has this value, but with another type, and a number never equals a string. Convert the value with ?number or ?c.");
     }
@@ -132,17 +145,17 @@ record OperandChecks(TemplateSource written, int shift, Rendering rendering)
         : Value.nothing();
   }
 
-  private void warn(Operand operand, String problem, String replacement) {
+  private void refuse(Operand operand, String problem, String replacement) {
     TemplateSource source = rendering.included().getOrDefault(operand.template(), written);
-    warn(
+    refuse(
         place(operand),
         problem.formatted(operand.code())
             + "\n    "
             + source.pasteable(replacement.formatted(operand.code())));
   }
 
-  private void warn(Place place, String detail) {
-    rendering.warn(Diagnostic.warning(ProblemKind.MIXED_OPERANDS.summary(), place, detail));
+  private void refuse(Place place, String detail) {
+    rendering.refuse(List.of(LintRule.MIXED_OPERANDS.mistake(place, detail)));
   }
 
   private Place place(Operand operand) {

@@ -46,6 +46,12 @@ final class RenderErrors {
    */
   static Diagnostic explain(
       TemplateException e, TemplateSource written, int shift, Rendering rendering) {
+    // The failure of a lambda expression is only the cause of that of ?map or ?filter.
+    for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
+      if (cause instanceof TemplateException inner && inner.getLineNumber() != null) {
+        return explain(inner, written, shift, rendering);
+      }
+    }
     if (e.getCause() instanceof ParseException syntax) {
       TemplateSource invalid = rendering.included().get(syntax.getTemplateName());
       if (invalid != null) {

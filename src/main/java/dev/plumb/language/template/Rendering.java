@@ -11,8 +11,8 @@ import dev.plumb.value.Redaction;
 import dev.plumb.value.SharedValues;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
+import dev.plumb.value.WrittenScalars;
 import freemarker.core.Environment;
-import freemarker.core.FirstDirective;
 import freemarker.core.Operands;
 import freemarker.core.TemplateGuard;
 import freemarker.template.TemplateBooleanModel;
@@ -152,13 +152,14 @@ final class Rendering implements TemplateHashModel {
     return scope;
   }
 
-  void warn(Diagnostic problem) {
-    compiler.traps().warn(problem);
+  /** Ends the rendering for mistakes that the project does not mean. */
+  void refuse(List<Diagnostic> mistakes) {
+    compiler.traps().refuse(mistakes, scope);
   }
 
-  /** Notes that a value becomes a part of a text. */
+  /** Precedes the use of a value as a part of a text. */
   void inserted(Value value) {
-    compiler.traps().inserted(value);
+    refuse(WrittenScalars.otherWord(value));
   }
 
   /** Returns the checks of the template that FreeMarker is processing. */
@@ -407,21 +408,14 @@ final class Rendering implements TemplateHashModel {
         });
   }
 
-  /**
-   * @param isCorrected whether the caller removes a mistaken indentation of the first directive
-   */
-  String file(TemplateSource written, boolean isCorrected) {
+  String file(TemplateSource written) {
     written.rejectJinja(scope, compiler);
     FastTemplate simple = compiler.fastTemplate(written);
     String plain = simple == null ? null : renderFast(written, simple);
     if (plain != null) {
       return plain;
     }
-    TemplateCompiler.Compiled compiled = compile(written);
-    if (isCorrected && compiled.indented().filter(FirstDirective::isMistake).isPresent()) {
-      compiler.traps().dismissIndentation(written, compiled);
-    }
-    return plain(written, compiled);
+    return plain(written, compile(written));
   }
 
   private @Nullable String renderFast(TemplateSource written, FastTemplate simple) {
@@ -457,7 +451,7 @@ final class Rendering implements TemplateHashModel {
 
   private Environment process(
       TemplateSource written, TemplateCompiler.Compiled compiled, Writer out) {
-    compiler.traps().report(written, compiled);
+    refuse(TemplateTraps.mistakes(written, compiled.traps(), compiled.shift()));
 
     Optional<Instant> kept = compiled.mayReadClock() ? scope.varying().time() : Optional.empty();
     long outer = meter.suspend();

@@ -1,5 +1,6 @@
 package dev.plumb.language.template;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.language.function.VaryingValues;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -73,6 +74,11 @@ public interface Scope {
   }
 
   Set<String> names();
+
+  /** Returns where the task is written, whose comment can skip a rule. */
+  default Place taskPlace() {
+    return Place.NONE;
+  }
 
   /** Returns the names to suggest for an undefined variable. */
   default Set<String> suggestions() {

@@ -71,17 +71,11 @@ final class TemplateCompiler {
   /**
    * @param typed whether it yields a value, in the variable {@link #RESULT}, instead of a text
    * @param shift the number of columns added to the first line for FreeMarker
-   * @param indented the first directive, if its indentation stays in the results
    * @param mayReadClock whether it may reach FreeMarker's {@code .now}, also in code that it makes
    *     or includes
    */
   record Compiled(
-      Template template,
-      boolean typed,
-      int shift,
-      List<Misreading> traps,
-      Optional<FirstDirective> indented,
-      boolean mayReadClock) {}
+      Template template, boolean typed, int shift, List<Misreading> traps, boolean mayReadClock) {}
 
   JinjaAdvice advice() {
     return new JinjaAdvice(translation);
@@ -183,22 +177,11 @@ final class TemplateCompiler {
 
   private Compiled compiled(String text, boolean typed, int shift) throws ParseException {
     Template template = template(text);
-    Optional<FirstDirective> indented = unindentIfStrict(template);
-    List<Misreading> found = traps.in(template, indented);
+    FirstDirective.unindent(template);
+    List<Misreading> found = Misreading.in(template);
     boolean mayReadClock =
         Stream.of("now", "eval", "interpret", "include", "import").anyMatch(text::contains);
-    return new Compiled(
-        TemplateGuard.instrument(template), typed, shift, found, indented, mayReadClock);
-  }
-
-  /** Returns the first directive if its indentation stays. */
-  private Optional<FirstDirective> unindentIfStrict(Template template) {
-    Optional<FirstDirective> first = FirstDirective.of(template);
-    if (!traps.isStrict()) {
-      return first;
-    }
-    first.ifPresent(directive -> directive.unindent(template));
-    return Optional.empty();
+    return new Compiled(TemplateGuard.instrument(template), typed, shift, found, mayReadClock);
   }
 
   private Template template(String text) throws ParseException {
@@ -238,7 +221,8 @@ final class TemplateCompiler {
             }
             MaskedBrackets.unmask(found);
             if (Environment.getCurrentEnvironment() != null) {
-              IncludedTemplates.reportTraps(found, unindentIfStrict(found));
+              FirstDirective.unindent(found);
+              IncludedTemplates.refuseMistakes(found);
             }
             return TemplateGuard.instrument(found);
           }

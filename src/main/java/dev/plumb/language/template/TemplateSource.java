@@ -1,7 +1,5 @@
 package dev.plumb.language.template;
 
-import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.FreeMarkerSyntax;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
@@ -50,7 +48,7 @@ record TemplateSource(String text, Kind kind, Place place) {
   }
 
   private static Optional<String> afterBareTag(Value.Text text) {
-    String rest = restOfLine(text.place());
+    String rest = text.place().restOfLine();
     if (rest.startsWith("&")) {
       rest = rest.replaceFirst("^\\S+\\s+", "");
     }
@@ -65,8 +63,11 @@ record TemplateSource(String text, Kind kind, Place place) {
     return Optional.of(scalar).filter(_ -> isTagged && !first.startsWith("! "));
   }
 
+  /** Git on Windows checks files out with CRLF, which a host takes for a part of each value. */
   static TemplateSource file(SourceText source) {
-    return new TemplateSource(source.text(), Kind.FILE, Place.of(source, 1, 1));
+    String text =
+        source.text().indexOf('\r') < 0 ? source.text() : source.text().replace("\r\n", "\n");
+    return new TemplateSource(text, Kind.FILE, Place.of(source, 1, 1));
   }
 
   String summary() {
@@ -79,18 +80,11 @@ record TemplateSource(String text, Kind kind, Place place) {
 
   /** Returns the quote around the scalar in its YAML file, or a space. */
   private char yamlQuote() {
-    String source = kind == Kind.FILE ? "" : restOfLine(place);
+    String source = kind == Kind.FILE ? "" : place.restOfLine();
     boolean isVerbatim = source.startsWith(text.lines().findFirst().orElse(""));
     return !isVerbatim && (source.startsWith("\"") || source.startsWith("'"))
         ? source.charAt(0)
         : ' ';
-  }
-
-  /** Returns the line of a place, from its column on. */
-  static String restOfLine(Place place) {
-    List<String> lines = place.source().lines();
-    String line = place.known() && place.line() <= lines.size() ? lines.get(place.line() - 1) : "";
-    return line.substring(Math.clamp(place.column() - 1, 0, line.length()));
   }
 
   /** Returns the quote for a string in an offered expression, which does not end the scalar. */
@@ -109,7 +103,7 @@ record TemplateSource(String text, Kind kind, Place place) {
 
   /** Returns the YAML that replaces the whole scalar with an expression. */
   String scalar(String code) {
-    String line = place.known() ? restOfLine(Place.of(place.source(), place.line(), 1)) : "";
+    String line = place.known() ? Place.of(place.source(), place.line(), 1).restOfLine() : "";
     String before = line.substring(0, Math.clamp(place.column() - 1, 0, line.length()));
     boolean isBlock = place.known() && before.isBlank() && yamlQuote() == ' ';
     boolean mayBeFlow = before.contains("{") || before.contains("[") || line.matches(".*[,}]\\s*");
@@ -226,16 +220,15 @@ record TemplateSource(String text, Kind kind, Place place) {
   /** Prevents half converted playbooks from writing Jinja2 to hosts. */
   void rejectJinja(Scope scope, TemplateCompiler compiler) {
     List<JinjaExpression> found = JinjaExpression.in(text());
-    if (found.isEmpty()) {
-      return;
-    }
-    List<Diagnostic> problems =
-        found.stream()
-            .filter(each -> scope.lookup(each.name()).isPresent())
-            .map(each -> compiler.advice().problem(this, each, true))
-            .toList();
-    if (!problems.isEmpty()) {
-      throw new BadInputException(problems);
+    if (!found.isEmpty()) {
+      compiler
+          .traps()
+          .refuse(
+              found.stream()
+                  .filter(each -> each.isOursIn(text) || scope.lookup(each.name()).isPresent())
+                  .map(each -> compiler.advice().problem(this, each, true))
+                  .toList(),
+              scope);
     }
   }
 }

@@ -4,8 +4,10 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.language.function.ControllerAccess;
@@ -15,7 +17,6 @@ import dev.plumb.value.Heap;
 import dev.plumb.value.JinjaExpression;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
-import freemarker.core.FirstDirective;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class Templates {
   }
 
   public Templates(ControllerAccess outside) {
-    this(outside, _ -> Optional.empty(), new TemplateTraps(false, _ -> {}));
+    this(outside, _ -> Optional.empty(), new TemplateTraps(SkippedRules.NONE, _ -> {}));
   }
 
   /**
@@ -103,6 +104,11 @@ public final class Templates {
   /** Returns templates that end with an error soon after a condition holds. */
   public Templates until(BooleanSupplier stopped) {
     return new Templates(compiler, outside, plugins, stopped);
+  }
+
+  /** Returns the findings that the project means. */
+  public SkippedRules skipped() {
+    return compiler.traps().skipped();
   }
 
   public ControlPaths paths() {
@@ -230,19 +236,7 @@ public final class Templates {
       }
     }
     return bounded(
-        Place.of(template, 1, 1), () -> rendering(scope).file(TemplateSource.file(template), true));
-  }
-
-  /** Returns a file's result without the indentation of its first directive, if it has any. */
-  public Optional<String> corrected(SourceText template, Supplier<String> result) {
-    TemplateSource written = TemplateSource.file(template);
-    return template.language() == Language.JINJA2 || compiler.fastTemplate(written) != null
-        ? Optional.empty()
-        : compiler
-            .compile(written)
-            .indented()
-            .filter(FirstDirective::isMistake)
-            .map(first -> first.unindent(result.get()));
+        Place.of(template, 1, 1), () -> rendering(scope).file(TemplateSource.file(template)));
   }
 
   /** Reports a template that is too deep or too large for the JVM as an error of the user. */
@@ -286,7 +280,10 @@ public final class Templates {
             .map(each ->
                 compiler
                     .advice()
-                    .problem(TemplateSource.text(text), each, isVariable.test(each.name())))
+                    .problem(
+                        TemplateSource.text(text),
+                        each,
+                        each.isOursIn(text.text()) || isVariable.test(each.name())))
             .forEach(found::add);
       }
     });
@@ -295,16 +292,12 @@ public final class Templates {
 
   /** Returns the problem of an expression of Jinja2 at its place in a template file. */
   public Diagnostic checkJinja(JinjaExpression found, boolean isVariable, Place place) {
-    return compiler.advice().problem(TemplateSource.file(place.source()), found, isVariable);
-  }
-
-  /** Returns the warnings for the numbers and booleans in a value that is used as strings. */
-  public List<Diagnostic> checkStrings(Value value) {
-    List<Diagnostic> found = new ArrayList<>();
-    if (!isJinja(value.place())) {
-      value.forEachScalar(part -> compiler.traps().ofString(part).ifPresent(found::add));
-    }
-    return found;
+    return compiler
+        .advice()
+        .problem(
+            TemplateSource.file(place.source()),
+            found,
+            isVariable || found.isOursIn(place.source().text()));
   }
 
   /** Returns the syntax errors of a bare expression. */
@@ -315,8 +308,7 @@ public final class Templates {
         check(TemplateSource.expression(text), problems);
         if (TemplateSource.hasIgnoredSign(text)) {
           problems.add(
-              Diagnostic.warning(
-                  ProblemKind.MISREAD_VALUE.summary(),
+              LintRule.MISREAD_VALUE.mistake(
                   text.place(),
                   "YAML reads a \"!\" before a quote as a tag, and drops it. Remove it, or write for a negation:\n    "
                       + TemplateSource.expression(text).scalar("!(" + text.text() + ")")));
@@ -371,7 +363,7 @@ public final class Templates {
       } else if (compiler.fastTemplate(written) == null) {
         TemplateCompiler.Compiled compiled =
             bounded(written.place(), () -> compiler.compile(written));
-        problems.addAll(compiler.traps().of(written, compiled));
+        problems.addAll(TemplateTraps.mistakes(written, compiled.traps(), compiled.shift()));
       }
     } catch (BadInputException e) {
       problems.addAll(e.diagnostics());

@@ -2,7 +2,7 @@ package dev.plumb.language.template;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.FreeMarkerSyntax;
-import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.value.JinjaExpression;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,10 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Finds, in a template that has rendered, code that became text and text that became code. Each can
- * be intended, so these are warnings with any setting.
- */
+/** Finds, in a template that has rendered, code that became text and text that became code. */
 final class TextTraps {
 
   private static final Pattern SQUARE =
@@ -81,8 +78,8 @@ final class TextTraps {
       String name = span.expression().replaceFirst("^(\\w+)\\[\\d+]$", "$1");
       boolean isParameter = name.matches("\\d\\d?");
       if ((isParameter || (assigned.contains(name) && isVariable.test(name))) && named.add(name)) {
-        warn(
-            ProblemKind.SHELL_VARIABLE.summary(),
+        refuse(
+            LintRule.SHELL_VARIABLE,
             span.start(),
             span.length(),
             (isParameter
@@ -172,20 +169,24 @@ final class TextTraps {
                               + written.pasteable(ours))
                       .orElse("It looks like Jinja2, but plumb's templates are FreeMarker.")));
     } else if (written.kind() == TemplateSource.Kind.FILE) {
-      found.add(advice.problem(written, expressions.getFirst(), false));
+      // The others have been refused, or are meant.
+      expressions.stream()
+          .filter(each -> !each.isOursIn(written.text()) && !isVariable.test(each.name()))
+          .findFirst()
+          .ifPresent(each -> found.add(advice.problem(written, each, false)));
     }
   }
 
   private void asText(MatchResult code, String remedy) {
-    warn(
-        ProblemKind.UNRENDERED_CODE.summary(),
+    refuse(
+        LintRule.UNRENDERED_CODE,
         code.start(),
         code.group().length(),
-        "plumb writes \"%s\" as it is. %s\nIf the text is intended, put it between %s and %s."
+        "plumb writes \"%s\" as it is. %s\nText between %s and %s is never code."
             .formatted(code.group(), remedy, syntax.tag("#noparse"), syntax.tag("/#noparse")));
   }
 
-  private void warn(String summary, int index, int length, String detail) {
-    found.add(Diagnostic.warning(summary, written.placeOf(index, length), detail));
+  private void refuse(LintRule rule, int index, int length, String detail) {
+    found.add(rule.mistake(written.placeOf(index, length), detail));
   }
 }

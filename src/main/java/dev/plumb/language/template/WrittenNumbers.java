@@ -2,6 +2,7 @@ package dev.plumb.language.template;
 
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
+import dev.plumb.value.WrittenScalars;
 import freemarker.core.Environment;
 import freemarker.core.TemplateNumberFormat;
 import freemarker.core.TemplateNumberFormatFactory;
@@ -10,8 +11,8 @@ import freemarker.template.TemplateNumberModel;
 import java.util.Locale;
 
 /**
- * Prints numbers without grouping and exponents. As in Ansible, a variable with the value 8.0 keeps
- * its point: it is usually a version. Computed numbers have no zeros at the end.
+ * Prints numbers without grouping and exponents. A variable with the value 8.0 or 1.10 keeps its
+ * digits: it is usually a version. Computed numbers have no zeros at the end.
  */
 final class WrittenNumbers extends TemplateNumberFormatFactory {
 
@@ -21,7 +22,7 @@ final class WrittenNumbers extends TemplateNumberFormatFactory {
       @Override
       public String formatToPlainText(TemplateNumberModel model) throws TemplateModelException {
         return model instanceof Models.OfNumber(Value.Num number)
-            ? text(number)
+            ? WrittenScalars.typed(number).orElseGet(() -> text(number))
             : plain(model.getAsNumber());
       }
 
@@ -37,8 +38,7 @@ final class WrittenNumbers extends TemplateNumberFormatFactory {
     };
   }
 
-  /** Returns the text of a variable's number. */
-  static String text(Value.Num number) {
+  private static String text(Value.Num number) {
     if (number.exact() instanceof Long whole) {
       return whole.toString();
     }

@@ -113,6 +113,13 @@ final class FilterTranslator {
                           .orElse(translator.text("eq").text()),
                       argument(args, 0).text()),
               ValueKind.BOOL);
+      // Jinja2 gives these results for what it cannot read.
+      case "int", "float" -> {
+        FunctionResults.condition(name).ifPresent(translator.conditions()::add);
+        yield function(name, value, orElse(value, args, new Expr.Numeral("0")));
+      }
+      case "bool" ->
+          function(name, value, orElse(value, args, new Expr.Constant(Optional.of(false))));
       case "combine" -> combine(value, args);
       case "format" -> formats.format(value, args.list());
       case "to_yaml" -> {
@@ -135,6 +142,11 @@ final class FilterTranslator {
         yield FUNCTIONS.containsKey(name) ? function(name, value, args) : unsupported(name);
       }
     };
+  }
+
+  private static Expr.Args orElse(Code value, Expr.Args args, Expr fallback) {
+    boolean isReadable = value.type() == ValueKind.BOOL || value.type() == ValueKind.NUMBER;
+    return args.size() > 0 || isReadable ? args : new Expr.Args(List.of(fallback), Map.of());
   }
 
   /** Returns the arguments of the built-in, which can also replace only the first match. */
@@ -202,8 +214,13 @@ final class FilterTranslator {
           value.type() == otherwise.type() ? value.type() : ValueKind.ANY);
     }
     translator.conditions().add("a null may count as missing");
+    // plumb refuses a default with a built-in, which could be meant for the whole.
+    String fallback =
+        otherwise.text().matches("(?s).*\\?[a-z].*")
+            ? "(" + otherwise.text() + ")"
+            : otherwise.operand();
     return new Code(
-        "(" + path + "!" + otherwise.operand() + ")",
+        "(" + path + "!" + fallback + ")",
         value.type() == otherwise.type() ? value.type() : ValueKind.ANY,
         true);
   }

@@ -65,7 +65,7 @@ final class OperatorTranslator {
     String empty = translator.text("").text();
     return left.type() == ValueKind.TEXT || right.type() == ValueKind.TEXT
         ? plain(left) + " + " + plain(right)
-        : left.operand() + " + " + empty + " + " + right.operand();
+        : empty + " + " + left.operand() + " + " + right.operand();
   }
 
   private static String plain(Code code) {

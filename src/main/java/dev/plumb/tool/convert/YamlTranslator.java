@@ -288,6 +288,11 @@ final class YamlTranslator {
 
   private Optional<String> scalar(YamlOutline node, String key) {
     String region = source.text().substring(node.start(), node.end());
+    // plumb refuses such a word where it would become the text "true" or "false".
+    if (region.matches("[Yy]es|YES|[Oo]n|ON|[Nn]o|NO|[Oo]ff|OFF") && !key.isEmpty()) {
+      replace(node, String.valueOf(region.matches("(?i)yes|on")));
+      return Optional.empty();
+    }
     boolean expression =
         EXPRESSIONS.contains(key) && !node.text().matches("(?i)true|false|yes|no|\\d*");
     if (expression) {

@@ -1,5 +1,6 @@
 package dev.plumb.tool.lint;
 
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Value;

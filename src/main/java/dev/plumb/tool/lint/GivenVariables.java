@@ -2,7 +2,10 @@ package dev.plumb.tool.lint;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
@@ -45,12 +48,13 @@ public final class GivenVariables {
   }
 
   /**
-   * Returns the warnings. Their places have no text: a misspelt name hides a secret from the masks.
+   * Returns the findings. Their places have no text: a misspelt name hides a secret from the masks.
    *
    * @param project the directory of the project, if it is known
    * @param isLint whether to add unused names that only begin as the settings do
    */
-  public List<Diagnostic> check(List<Playbook> playbooks, Optional<Path> project, boolean isLint) {
+  public List<Diagnostic> check(
+      List<Playbook> playbooks, Optional<Path> project, boolean isLint, SkippedRules skipped) {
     if (playbooks.isEmpty()) {
       return List.of();
     }
@@ -71,8 +75,9 @@ public final class GivenVariables {
                 .getOrDefault(name, List.of())
                 .forEach(value ->
                     found.add(
-                        Diagnostic.warning(
-                            LintRule.MISSPELT_VARIABLE.summary(),
+                        finding(
+                            LintRule.MISSPELT_VARIABLE,
+                            meant.isPresent(),
                             placeOfName(name, value.place()),
                             "No playbook, role or template uses \"%s\", so it has no effect.%s"
                                 .formatted(
@@ -82,9 +87,14 @@ public final class GivenVariables {
                                         .orElse(
                                             " It is none of the settings that the roles describe."))))));
 
-    // A comment can skip a rule on its line.
-    found.removeIf(new SkippedRules(Set.of())::contain);
-    return condensed(found);
+    return condensed(skipped.remaining(found, Place.NONE));
+  }
+
+  /** Ansible runs with such a variable, and so does Ansible content. */
+  static Diagnostic finding(LintRule rule, boolean isCertain, Place place, String detail) {
+    return isCertain && place.language() == Language.FREEMARKER
+        ? rule.mistake(place, detail)
+        : rule.warning(place, detail);
   }
 
   /** An inventory keeps the place of a value, which begins on the line of its name or below. */
@@ -103,7 +113,7 @@ public final class GivenVariables {
     return value;
   }
 
-  /** Returns one warning for a mistake that is repeated, as for each of many hosts. */
+  /** Returns one finding for a mistake that is repeated, as for each of many hosts. */
   private static List<Diagnostic> condensed(List<Diagnostic> found) {
     Map<String, List<Diagnostic>> equal = new LinkedHashMap<>();
     found.stream()
@@ -111,10 +121,8 @@ public final class GivenVariables {
         .forEach(each -> equal.computeIfAbsent(each.detail(), _ -> new ArrayList<>()).add(each));
     return equal.values().stream()
         .map(same ->
-            Diagnostic.warning(
-                    same.getFirst().summary(),
-                    same.getFirst().place().withoutText(),
-                    same.getFirst().detail())
+            same.getFirst()
+                .withoutText()
                 .withContext(same.size() == 1 ? "" : "the first of " + same.size() + " places"))
         .toList();
   }

@@ -4,13 +4,14 @@ import dev.plumb.diagnostic.ConflictMarkers;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.Arg;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.project.playbook.Loop;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.Role;
@@ -28,13 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Finds valid but suspicious parts of playbooks. Every finding is a warning of a {@link LintRule}.
- */
+/** Finds valid but suspicious parts of playbooks. Every finding is of a {@link LintRule}. */
 public final class Lint {
 
   /** Values of settings about passwords, such as {@code update_password}. */
@@ -43,9 +41,6 @@ public final class Lint {
 
   private static final Set<String> READ_BY_PLUMB =
       Set.of("plumb_exclusive", "plumb_kind", "plumb_isolate_failures");
-
-  private static final Pattern TYPOGRAPHIC =
-      Pattern.compile("[\u201C\u201D\u201E].*[\u201C\u201D]|[\u2018\u2019\u201A].*[\u2018\u2019]");
 
   /** Explains an expression of Jinja2 in a template file. */
   public interface JinjaCheck {
@@ -81,39 +76,27 @@ public final class Lint {
 
   /** Returns the findings, each once, even if several plays share a role. */
   public List<Diagnostic> check(List<Playbook> playbooks) {
-    found.addAll(SkippedRules.unknownNames(playbooks));
+    found.addAll(RuleComments.unknownNames(playbooks));
     VariableUsage usage = new VariableUsage(this::templateNames);
     playbooks.forEach(usage::read);
     usage
         .jinjaFiles()
+        .keySet()
         .forEach(file -> syntax.apply(file).forEach(problem -> found.add(problem.asWarning())));
-    // Only the check of a host knows whether a task renders them, so their errors are warnings.
-    usage.ownFiles().stream()
-        .flatMap(file -> syntax.apply(file).stream())
-        .map(problem ->
-            LintRule.of(problem.asWarning()).isPresent() || !problem.isError()
-                ? problem
-                : Diagnostic.warning(
-                    LintRule.INVALID_TEMPLATE.summary(), problem.place(), problem.detail()))
-        .forEach(found::add);
-    Stream.concat(usage.ownFiles().stream(), usage.jinjaFiles().stream())
-        .flatMap(file -> ConflictMarkers.in(file.name(), file.text()).stream())
-        .forEach(found::add);
+    usage.ownFiles().forEach((file, tasks) -> addUnlessMeant(problemsOf(file), tasks));
+    Stream.of(usage.ownFiles(), usage.jinjaFiles())
+        .forEach(files ->
+            files.forEach((file, tasks) ->
+                addUnlessMeant(ConflictMarkers.in(file.name(), file.text()), tasks)));
     found.addAll(usage.untranslated());
     usage.nondeterministic().forEach(this::warnNondeterministic);
-    usage
-        .crlf()
-        .forEach((place, file) ->
-            warn(
-                LintRule.CRLF_TEMPLATE,
-                place,
-                "The template %s has CRLF line endings, and the file on the host gets them too. Save it with LF, or state the line ending:\n    newline_sequence: \"\\n\""
-                    .formatted(file)));
     List<Play> plays = playbooks.stream().flatMap(each -> each.plays().stream()).toList();
     usage
         .jinja()
         .forEach((place, expression) ->
-            found.add(jinja.problem(expression, isSet(expression.name(), plays), place)));
+            addUnlessMeant(
+                List.of(jinja.problem(expression, isSet(expression.name(), plays), place)),
+                usage.tasksOf(place.source())));
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
         found.addAll(UntranslatedParts.in(play));
@@ -121,6 +104,23 @@ public final class Lint {
       }
     }
     return List.copyOf(found);
+  }
+
+  /**
+   * Only the check of a host knows whether a task renders a file, so a syntax error is a warning.
+   */
+  private List<Diagnostic> problemsOf(SourceText template) {
+    return syntax.apply(template).stream()
+        .map(problem ->
+            LintRule.of(problem).isPresent() || !problem.isError()
+                ? problem
+                : LintRule.INVALID_TEMPLATE.warning(problem.place(), problem.detail()))
+        .toList();
+  }
+
+  /** As in a run, the comment of a task holds for its file. */
+  private void addUnlessMeant(List<Diagnostic> inFile, List<Place> tasks) {
+    tasks.forEach(task -> found.addAll(SkippedRules.NONE.remaining(inFile, task)));
   }
 
   private List<Value> templateNames(Task task) {
@@ -139,8 +139,7 @@ public final class Lint {
   private void check(Play play, VariableUsage usage) {
     unused(play.vars(), usage);
     secrets(play.vars());
-    quotes(play.vars());
-    quotes(play.hosts());
+
     unusedHandlers(play);
     Set<String> registered =
         play.tasks().stream()
@@ -160,7 +159,7 @@ public final class Lint {
     unused(role.vars(), usage);
     secrets(role.defaults());
     secrets(role.vars());
-    Stream.of(role.defaults(), role.vars(), role.params()).forEach(this::quotes);
+
     for (String name : role.vars().map().keySet()) {
       if (play.vars().get(name).isPresent()) {
         warn(
@@ -186,10 +185,7 @@ public final class Lint {
     secrets(task.inherited().vars());
     Value.Entries args = args(task);
     secrets(args);
-    quotes(args);
-    quotes(task.inherited().vars());
-    task.inherited().environment().forEach(this::quotes);
-    task.loop().map(Loop::over).ifPresent(this::quotes);
+
     checkDeterminism(args);
     if (task.isAnsible()) {
       args.get("mode").ifPresent(this::decimalMode);
@@ -278,35 +274,9 @@ public final class Lint {
 
   /** Returns the findings in variables that are not in playbooks, such as those of an inventory. */
   public List<Diagnostic> checkVariables(Collection<Value> values) {
-    values.forEach(this::quotes);
+
     found.addAll(UntranslatedParts.in(values.stream().map(Value::place)));
     return List.copyOf(found);
-  }
-
-  private void quotes(Value value) {
-    value.forEachScalar(part -> {
-      if (part instanceof Value.Text text
-          && TYPOGRAPHIC.matcher(text.text()).matches()
-          && isUnquoted(text)) {
-        warn(
-            LintRule.TYPOGRAPHIC_QUOTES,
-            text.place(),
-            "Typographic quotes do not quote: they are part of the value. Replace them with \""
-                + " or '. To keep them, put the whole value in such quotes.");
-      }
-    });
-  }
-
-  private static boolean isUnquoted(Value.Text text) {
-    Place place = text.place();
-    List<String> lines = place.source().lines();
-    if (!place.known() || place.line() > lines.size()) {
-      return false;
-    }
-    // A block scalar has its line for itself.
-    String line = lines.get(place.line() - 1);
-    int at = line.indexOf(text.text().charAt(0), place.column() - 1);
-    return at > 0 && "\"'".indexOf(line.charAt(at - 1)) < 0 && !line.substring(0, at).isBlank();
   }
 
   private void checkDeterminism(Value value) {
@@ -357,6 +327,6 @@ public final class Lint {
   }
 
   private void warn(LintRule rule, Place place, String detail) {
-    found.add(Diagnostic.warning(rule.summary(), place, detail));
+    found.add(rule.warning(place, detail));
   }
 }

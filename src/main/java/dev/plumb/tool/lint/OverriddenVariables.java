@@ -1,6 +1,7 @@
 package dev.plumb.tool.lint;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.util.ArrayList;

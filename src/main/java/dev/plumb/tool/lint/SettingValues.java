@@ -2,6 +2,7 @@ package dev.plumb.tool.lint;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -25,7 +26,7 @@ record SettingValues(Consumer<Diagnostic> found) {
       return;
     }
     if (!setting.hasType(value)) {
-      warn(
+      report(
           value.place(),
           "\"%s\" must be %s, but is %s.".formatted(name, setting.takes(), value.kind()));
     } else if (value instanceof Value.Items items) {
@@ -35,7 +36,7 @@ record SettingValues(Consumer<Diagnostic> found) {
       checkKeys(name, setting.keys(), entries);
       checkDefaults(name, setting, entries);
     } else if (!setting.choices().isEmpty() && !setting.choices().contains(value.toString())) {
-      warn(
+      report(
           value.place(),
           "\"%s\" must be one of %s.%s"
               .formatted(
@@ -57,7 +58,7 @@ record SettingValues(Consumer<Diagnostic> found) {
           if (setting != null) {
             check(name + "." + key, setting, value);
           } else {
-            warn(
+            report(
                 given.keyPlace(key),
                 "\"%s\" has no key \"%s\", so it has no effect. The keys are %s.%s"
                     .formatted(
@@ -69,7 +70,7 @@ record SettingValues(Consumer<Diagnostic> found) {
         });
     keys.forEach((key, setting) -> {
       if (setting.isRequired() && given.get(key).isEmpty()) {
-        warn(given.place(), "\"%s\" must have the key \"%s\".".formatted(name, key));
+        report(given.place(), "\"%s\" must have the key \"%s\".".formatted(name, key));
       }
     });
   }
@@ -80,7 +81,7 @@ record SettingValues(Consumer<Diagnostic> found) {
     if (!lost.isEmpty()
         && !given.map().isEmpty()
         && lost.stream().noneMatch(given.map()::containsKey)) {
-      warn(
+      report(
           given.place(),
           "\"%s\" replaces its default as a whole, which drops %s. %s"
               .formatted(
@@ -93,7 +94,7 @@ record SettingValues(Consumer<Diagnostic> found) {
     }
   }
 
-  private void warn(Place place, String detail) {
-    found.accept(Diagnostic.warning(LintRule.INVALID_SETTING.summary(), place, detail));
+  private void report(Place place, String detail) {
+    found.accept(GivenVariables.finding(LintRule.INVALID_SETTING, true, place, detail));
   }
 }

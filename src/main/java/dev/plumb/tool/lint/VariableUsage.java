@@ -28,7 +28,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,13 +62,12 @@ final class VariableUsage {
   private final Set<Path> taskFolders = new HashSet<>();
   private final Set<Path> includedFiles = new HashSet<>();
   private final Set<Value> roleVariables = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Set<Path> jinjaFiles = new LinkedHashSet<>();
-  private final Set<Path> ownFiles = new LinkedHashSet<>();
+  private final Map<Path, List<Place>> jinjaFiles = new LinkedHashMap<>();
+  private final Map<Path, List<Place>> ownFiles = new LinkedHashMap<>();
   private final List<Diagnostic> untranslated = new ArrayList<>();
   private final List<Place> nondeterministic = new ArrayList<>();
   private final Map<Place, JinjaExpression> jinja = new LinkedHashMap<>();
 
-  private final Map<Place, Path> crlf = new LinkedHashMap<>();
   private final Function<Task, List<Value>> templateNames;
 
   /**
@@ -79,26 +77,29 @@ final class VariableUsage {
     this.templateNames = templateNames;
   }
 
-  /** Returns the templates with CRLF line ends, by the places of their names. */
-  Map<Place, Path> crlf() {
-    return crlf;
-  }
-
   /** Returns the template files that Ansible content names, if they have the usual delimiters. */
-  List<SourceText> jinjaFiles() {
-    return jinjaFiles.stream()
-        .flatMap(file ->
-            text(file)
-                .map(text -> new SourceText(file.toString(), text).in(Language.JINJA2))
-                .stream())
-        .toList();
+  Map<SourceText, List<Place>> jinjaFiles() {
+    return texts(jinjaFiles, Language.JINJA2);
   }
 
-  /** Returns the template files that tasks in plumb's own language name. */
-  List<SourceText> ownFiles() {
-    return ownFiles.stream()
-        .flatMap(file -> text(file).map(text -> new SourceText(file.toString(), text)).stream())
-        .toList();
+  /** Returns the template files that tasks in plumb's own language name, with these tasks. */
+  Map<SourceText, List<Place>> ownFiles() {
+    return texts(ownFiles, Language.FREEMARKER);
+  }
+
+  /** Returns the places of the tasks that name a file; at least {@link Place#NONE}. */
+  List<Place> tasksOf(SourceText file) {
+    return ownFiles.getOrDefault(Path.of(file.name()), List.of(Place.NONE));
+  }
+
+  private static Map<SourceText, List<Place>> texts(
+      Map<Path, List<Place>> files, Language language) {
+    Map<SourceText, List<Place>> texts = new LinkedHashMap<>();
+    files.forEach((file, tasks) ->
+        text(file)
+            .ifPresent(
+                text -> texts.put(new SourceText(file.toString(), text).in(language), tasks)));
+    return texts;
   }
 
   /** Returns the untranslated parts in templates and included files. */
@@ -164,7 +165,7 @@ final class VariableUsage {
       templateNames.apply(task).stream()
           .flatMap(name ->
               paths(name.toString(), task, playbook).stream().filter(Files::isRegularFile).limit(1))
-          .forEach(jinjaFiles::add);
+          .forEach(file -> note(jinjaFiles, file, task));
     }
     if (task.args() instanceof Value.Entries args && !task.isAnsible()) {
       args.get("src").ifPresent(src -> file(src.toString(), task, playbook));
@@ -174,23 +175,12 @@ final class VariableUsage {
               paths(name.toString(), task, playbook).stream()
                   .filter(Files::isRegularFile)
                   .limit(1)
-                  .forEach(ownFiles::add));
-      if (args.get("newline_sequence").isEmpty()) {
-        templateNames.apply(task).forEach(name -> findCrlf(name, task, playbook));
-      }
+                  .forEach(file -> note(ownFiles, file, task)));
     }
   }
 
-  private void findCrlf(Value name, Task task, String playbook) {
-    paths(name.toString(), task, playbook).stream()
-        .filter(Files::isRegularFile)
-        .limit(1)
-        .filter(file -> text(file).filter(it -> it.contains("\r\n") && !isScript(it)).isPresent())
-        .forEach(file -> crlf.put(name.place(), file));
-  }
-
-  private static boolean isScript(String template) {
-    return template.startsWith("#!") || template.startsWith(FreeMarkerSyntax.MARKER + "\r\n#!");
+  private static void note(Map<Path, List<Place>> files, Path file, Task task) {
+    files.computeIfAbsent(file.normalize(), _ -> new ArrayList<>()).add(task.location().place());
   }
 
   private static List<Path> paths(String name, Task task, String playbook) {
@@ -239,7 +229,7 @@ final class VariableUsage {
               file -> {
                 if (TemplateNames.isTemplate(file.toString(), Language.FREEMARKER)) {
                   file(file);
-                  ownFiles.add(file);
+                  note(ownFiles, file, task);
                 }
               });
         }

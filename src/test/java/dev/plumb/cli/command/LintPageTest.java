@@ -3,8 +3,8 @@ package dev.plumb.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.Cli;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.process.TestEnvironments;
-import dev.plumb.tool.lint.LintRule;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -44,7 +44,7 @@ class LintPageTest {
             : example
                 .replaceAll("(?m)^(?!#)", "  ")
                 .replaceFirst("(?m)^  ", "- hosts: all\n  tasks:\n  ");
-    Files.writeString(folder.resolve("windows.ftl"), "port=80\r\n");
+    
     Files.writeString(
         folder.resolve("unmerged.ftl"), "<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> other\n");
     Files.writeString(folder.resolve("merged.ftl"), "a=2\n");
@@ -100,7 +100,9 @@ class LintPageTest {
             .flatMap(section -> examples(section).stream())
             .toList();
 
-    assertThat(findings(examples.getFirst())).containsExactly("warning " + rule.id());
+    boolean stops = sections().getFirst().contains("[`" + rule.id() + "`]");
+
+ assertThat(findings(examples.getFirst())).containsExactly((stops ? "error " : "warning ") + rule.id());
     assertThat(findings(examples.getLast())).isEmpty();
   }
 

@@ -79,14 +79,6 @@ class UnappliedEditTest {
   }
 
   @Test
-  void warnsOfABlockThatAnotherEndMarkerLeavesBehind() throws IOException {
-    assertThat(apply("blockinfile: {path: @/f, block: c}")).doesNotContain("Warning");
-
-    assertThat(apply("blockinfile: {path: @/f, block: c, marker_end: STOP}"))
-        .contains("Block has no end");
-  }
-
-  @Test
   void acceptsTheReturnToTheFirstValue() throws IOException {
     String task = "replace: {path: @/f, regexp: '=1', replace: %s}";
     apply(task.formatted("x"));

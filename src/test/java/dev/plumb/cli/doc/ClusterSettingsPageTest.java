@@ -90,9 +90,9 @@ class ClusterSettingsPageTest {
 
             Set these in `inventory/hosts.yml`, or for one run with `-e`. A computed default is in its role's `defaults/main.yml`.
 
-            Each run warns of a [misspelt name](../guide/variables.md#misspelt-names), a wrong type and an unknown key. The first command below does so without a host. The second writes a schema for your editor.
+            Each run refuses a [misspelt name](../guide/variables.md#misspelt-names), a wrong type and an unknown key. The first command below does so without a host. The second writes a schema for your editor.
 
-                plumb lint playbooks/cluster.yml --fail-on-rule misspelt-variable --fail-on-rule invalid-setting
+                plumb lint playbooks/cluster.yml
                 plumb schema --inventory >inventory.schema.json
             """);
     Map<String, Value> defaults = defaults();

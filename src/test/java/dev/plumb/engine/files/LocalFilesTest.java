@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.playbook.Play;
@@ -28,7 +29,10 @@ class LocalFilesTest {
 
   private final LocalFiles files =
       new LocalFiles(
-          (_, _) -> {}, (text, _) -> text.equals(ENCRYPTED) ? "ab" : "?", ControlPaths.LOCAL);
+          (_, _) -> {},
+          (text, _) -> text.equals(ENCRYPTED) ? "ab" : "?",
+          ControlPaths.LOCAL,
+          SkippedRules.NONE);
   private Play play;
   private Task task;
 

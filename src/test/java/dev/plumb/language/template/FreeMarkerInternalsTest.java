@@ -119,7 +119,7 @@ class FreeMarkerInternalsTest {
           """
           ${a!false && b}           ; DEFAULT_TAKES_CONDITION
           ${a!80 + 1}               ; DEFAULT_TAKES_CALCULATION
-          ${a!b?then(1, 2)}         ; DEFAULT_MAY_TAKE_BUILT_IN
+          ${a!b?then(1, 2)}         ; DEFAULT_TAKES_CALCULATION
           <#if a || b > 2>c</#if>   ; COMPARISON_ENDS_TAG
           <#assign a = b > 2>       ; COMPARISON_ENDS_TAG
           """)
@@ -134,11 +134,9 @@ class FreeMarkerInternalsTest {
   void removesTheIndentationThatFreeMarkerKeeps() throws Exception {
     String text = "a\n  <#if true>\n  b\n  </#if>\n";
     Template template = parse(text);
-    FirstDirective expected = new FirstDirective("a\n", "  ", 2, true);
 
     assertThat(render(text)).as(broken(FirstDirective.class)).isEqualTo("a\n    b\n");
-    assertThat(FirstDirective.of(template)).as(broken(FirstDirective.class)).contains(expected);
-    expected.unindent(template);
+    FirstDirective.unindent(template);
     assertThat(render(template)).as(broken(FirstDirective.class)).isEqualTo("a\n  b\n");
   }
 
@@ -250,8 +248,9 @@ class FreeMarkerInternalsTest {
     }
 
     @Override
-    public void formatted(Operands.Operand operand) {
+    public Optional<String> formatted(Operands.Operand operand) {
       seen.add("formatted %s at %d:%d".formatted(operand.code(), operand.line(), operand.column()));
+      return Optional.empty();
     }
 
     @Override

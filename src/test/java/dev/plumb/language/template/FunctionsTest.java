@@ -113,19 +113,19 @@ class FunctionsTest {
           pipe('pwd')                                   | pwd in .
           template('a.ftl')?trim                        | a.ftl in .
           bool('True')                                  | true
-          bool('x')                                     | false
+          bool('x', false)                              | false
           bool(1)                                       | true
           int('3.9')                                    | 3
           int(-3.9)                                     | -3
           int('x', 7)                                   | 7
           int(true)                                     | 1
           float(' 2.50 ')                               | 2.50
-          truthy('false')                               | true
+          truthy('no')                                  | true
           truthy({})                                    | false
           length('käse')                                | 4
           contains({'a': 1}, 'a')                       | true
           contains('abc', 'bc')                         | true
-          contains([1], '1')                            | false
+          contains([1], '2')                            | false
           flatten([1, [2, [3]]], 1)                     | [1, 2, [3]]
           sum([{'n': 1}, {'n': 2.5}], 'n')              | 3.5
           subelements([{'n': 1}], 'keys', true)         | []

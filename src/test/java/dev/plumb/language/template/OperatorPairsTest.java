@@ -1,4 +1,5 @@
 package dev.plumb.language.template;
+import dev.plumb.diagnostic.SkippedRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,7 +78,7 @@ class OperatorPairsTest {
     List<Diagnostic> messages = new ArrayList<>();
     try {
       new Templates(
-              ControllerAccess.NONE, _ -> Optional.empty(), new TemplateTraps(false, messages::add))
+              ControllerAccess.NONE, _ -> Optional.empty(), new TemplateTraps(SkippedRules.NONE, messages::add))
           .evaluate(Value.text(expression), new Variables());
     } catch (BadInputException e) {
       messages.addAll(e.diagnostics());

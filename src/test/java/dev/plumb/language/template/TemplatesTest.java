@@ -114,7 +114,7 @@ class TemplatesTest {
             ${address}/v2                                   | http://etcd:2379/v2
             at ${urls?join(",")}                            | at http://node0:2379,http://node1:2379
             ${unit.name} of ${unit.user}                    | etcd.service of etcd
-            ${tls} ${1000000} ${ratio}                      | true 1000000 1.5
+            ${tls} ${1000000} ${ratio}                      | true 1000000 1.50
             <#list peers as p>${p}<#sep>,</#list>           | node0,node1
             <#if tls>s<#else>p</#if>!                       | s!
             <#list unit.limits as k, v>${k}=${v}</#list>    | files=1000

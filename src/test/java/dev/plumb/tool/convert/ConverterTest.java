@@ -78,7 +78,7 @@ class ConverterTest {
                 mode: "0644"
               when:
                 - length(web_names) > 0
-                - "!bool((web_disabled!false))"
+                - "!bool((web_disabled!false), false)"
               notify: restart
 
             - debug: {msg: "${web_port}", verbosity: 1}

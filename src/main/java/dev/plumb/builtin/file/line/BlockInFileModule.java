@@ -1,7 +1,7 @@
 package dev.plumb.builtin.file.line;
 
-import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
@@ -12,18 +12,19 @@ import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.host.text.TextEncoding;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.internal.Creation;
-import dev.plumb.module.internal.Warns;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.Restorer;
 import dev.plumb.restore.Reversible;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.Words;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -37,8 +38,7 @@ public final class BlockInFileModule
     implements TextFileModule<BlockInFileModule.Spec>,
         Reversible<BlockInFileModule.Spec, EditedFile>,
         Restorer,
-        Creation.Source<BlockInFileModule.Spec, EditedFile>,
-        Warns<BlockInFileModule.Spec, EditedFile> {
+        Creation.Source<BlockInFileModule.Spec, EditedFile> {
 
   record Spec(
       @Arg(
@@ -91,7 +91,8 @@ public final class BlockInFileModule
       Permissions access,
       WriteOptions write,
       ValidationCommand.Option validation,
-      FileLabels labels)
+      FileLabels labels,
+      @Canonical.Omitted Language language)
       implements LabelledModule.Labelled, ManagedPart.Source {
 
     Spec {
@@ -157,6 +158,13 @@ public final class BlockInFileModule
     // Equal markers identify nothing, so only the unchanged block is found again.
     int first = begin.equals(close) ? LineEdit.indexOf(lines, whole) : last(lines, begin::equals);
     int last = begin.equals(close) ? first + whole.size() - 1 : last(lines, close::equals);
+
+    if (first >= 0 && last < 0 && !AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(spec.language())) {
+      throw new BadInputException(
+          "Block has no end",
+          "%s has the line \"%s\" but not \"%s\", so the former lines of the block would stay. Add that line after them, or remove them with the first marker."
+              .formatted(spec.path(), begin, close));
+    }
     int at;
     if (first < 0 || last < 0) {
       at = place(spec, text, lines);
@@ -183,22 +191,6 @@ public final class BlockInFileModule
               .toList());
     }
     return String.join("", lines);
-  }
-
-  @Override
-  public List<Diagnostic> warnings(Spec spec, EditedFile found) {
-    List<String> lines = text(spec, found.text()).lines().toList();
-    return spec.state() == Presence.PRESENT
-            && !spec.block().orElse("").isEmpty()
-            && lines.contains(spec.marker().replace("{mark}", spec.markerBegin()))
-            && !lines.contains(spec.marker().replace("{mark}", spec.markerEnd()))
-        ? List.of(
-            Diagnostic.warning(
-                "Block has no end",
-                Place.NONE,
-                "%s has the first marker but not the second, as after an edit of \"marker_end\". The task adds a new block, and the former lines stay. Remove them."
-                    .formatted(spec.path())))
-        : List.of();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.plumb.language.template.function;
 
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.language.function.ControllerAccess;
 import dev.plumb.language.function.VaryingValues;
 import dev.plumb.language.function.python.CallArgs;
@@ -32,8 +33,8 @@ public record ExpressionFunction(
 
     VaryingValues varying();
 
-    /** Reports a warning at the place of the call. */
-    void warn(String summary, String detail);
+    /** Refuses a mistake at the place of the call, unless the project means it. */
+    void refuse(LintRule rule, String detail);
 
     /** Calls a filter of the library that both languages share. */
     Value filter(String name, CallArgs args);

@@ -1,6 +1,6 @@
 package dev.plumb.language.template.function;
 
-import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.language.function.RegexFilters;
 import dev.plumb.language.function.python.CallArgs;
 import dev.plumb.language.function.python.Py;
@@ -101,7 +101,7 @@ public final class TextFunctions {
   private static Value replace(
       Matcher matcher, String replacement, ExpressionFunction.Caller caller) {
     if (PythonPattern.keepsReference(replacement, matcher.groupCount())) {
-      caller.warn(ProblemKind.LITERAL_REFERENCE.summary(), PythonPattern.NO_GROUPS);
+      caller.refuse(LintRule.LITERAL_REFERENCE, PythonPattern.NO_GROUPS);
     }
     return Value.text(
         matcher.replaceAll(

@@ -1,5 +1,7 @@
 package dev.plumb.language.template.function;
 
+import dev.plumb.diagnostic.LintRule;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -8,18 +10,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Functions for values of every type: conversions, truth, size. Their rules are Python's. */
+/** Functions for values of every type: conversions, truth, size. */
 public final class ValueFunctions {
 
   public static final List<ExpressionFunction> ALL =
       List.of(
           new ExpressionFunction(
-              "bool(value)",
-              "Converts a value to true or false. True are true, 1 and the strings yes, on, 1 and"
-                  + " true, in any case.",
+              "bool(value, [otherwise])",
+              "Converts true, yes, on and 1 to true, and false, no, off, 0 and nothing to false, in any case. Another value is an error, unless there is a second argument.",
               "bool('yes')",
               "true",
-              (args, _) -> Value.bool(isYes(args.getFirst()))),
+              (args, caller) ->
+                  converted(
+                      truth(args.getFirst()).map(Value::bool), args, caller, Value.bool(false))),
           new ExpressionFunction(
               "truthy(value)",
               "Returns whether a value is true for Jinja2: neither false, 0 nor empty.",
@@ -27,26 +30,27 @@ public final class ValueFunctions {
               "false",
               (args, _) -> Value.bool(isTruthy(args.getFirst()))),
           new ExpressionFunction(
-              "int(value, otherwise = 0)",
-              "Converts a value to an integer, without its fraction. Returns the second argument"
-                  + " if that fails.",
+              "int(value, [otherwise])",
+              "Converts a value to an integer, without its fraction. What is no number is an error, unless there is a second argument.",
               "int('42')",
               "42",
-              (args, _) ->
-                  number(args.getFirst())
-                      .<Value>map(n -> new Value.Num(truncated(n), args.getFirst().place()))
-                      .or(() -> Arguments.at(args, 1))
-                      .orElse(Value.number(0))),
+              (args, caller) ->
+                  converted(
+                      number(args.getFirst()).map(n -> new Value.Num(truncated(n), Place.NONE)),
+                      args,
+                      caller,
+                      Value.number(0))),
           new ExpressionFunction(
-              "float(value, otherwise = 0)",
-              "Converts a value to a number. Returns the second argument if that fails.",
+              "float(value, [otherwise])",
+              "Converts a value to a number. What is no number is an error, unless there is a second argument.",
               "float('1.5')",
               "1.5",
-              (args, _) ->
-                  number(args.getFirst())
-                      .<Value>map(n -> new Value.Num(n, args.getFirst().place()))
-                      .or(() -> Arguments.at(args, 1))
-                      .orElse(Value.number(0))),
+              (args, caller) ->
+                  converted(
+                      number(args.getFirst()).map(n -> new Value.Num(n, Place.NONE)),
+                      args,
+                      caller,
+                      Value.number(0))),
           new ExpressionFunction(
               "length(value)",
               "Returns the number of characters of a string, items of a list or keys of a mapping.",
@@ -86,12 +90,26 @@ public final class ValueFunctions {
     };
   }
 
-  private static boolean isYes(Value value) {
-    return switch (value) {
-      case Value.Bool bool -> bool.truth();
-      case Value.Num number -> number.equals(Value.number(1));
-      default ->
-          List.of("yes", "on", "1", "true").contains(value.toString().toLowerCase(Locale.ROOT));
+  private static Value converted(
+      Optional<Value> result, List<Value> args, ExpressionFunction.Caller caller, Value fallback) {
+    if (result.isEmpty() && args.size() < 2) {
+      caller.refuse(
+          LintRule.UNREADABLE_VALUE,
+          "%s is no %s. Correct the value, or add the result for such values as a second argument, such as %s."
+              .formatted(
+                  args.getFirst().describe(),
+                  fallback instanceof Value.Num ? "number" : "boolean",
+                  fallback));
+    }
+    return result.or(() -> Arguments.at(args, 1)).orElse(fallback);
+  }
+
+  private static Optional<Boolean> truth(Value value) {
+    String word = value instanceof Value.Null ? "" : value.toString();
+    return switch (word.strip().toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "on", "1", "1.0" -> Optional.of(true);
+      case "false", "no", "off", "0", "0.0", "" -> Optional.of(false);
+      default -> Optional.empty();
     };
   }
 

@@ -1,13 +1,14 @@
 package dev.plumb.cli.run;
 
 import dev.plumb.cli.option.ProjectSettings;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.SkippedRules;
+import dev.plumb.engine.prepare.MisreadValues;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.tool.lint.GivenVariables;
-import dev.plumb.tool.lint.LintRule;
-import dev.plumb.tool.lint.MisreadValues;
-import dev.plumb.tool.lint.SkippedRules;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,37 +17,32 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * The warnings about the variables that a command is given.
+ * Checks the variables that a command is given.
  *
  * @param hosts the variables of each host of the inventory
  */
-public record VariableWarnings(
+public record VariableChecks(
     List<Playbook> playbooks,
     Collection<Map<String, Value>> hosts,
     Map<String, Value> extraVars,
+    SkippedRules skipped,
     ProcessEnvironment environment) {
 
-  /** Prints them before a run, except those of rules that the project skips. */
-  public void print() {
-    List<Diagnostic> found = find(false);
-    if (!found.isEmpty()) {
-      environment.printProblems(
-          found.stream().filter(each -> !isSkipped(each, environment)).toList());
-    }
+  /**
+   * Prints the warnings before a run.
+   *
+   * @throws BadInputException if there is a mistake
+   */
+  public void require() {
+    Diagnostics found = new Diagnostics();
+    found.addAll(find(false));
+    found.throwIfErrors();
+    environment.printProblems(found.all());
   }
 
-  /** Returns whether the project or a comment switches off the rule of a warning. */
-  static boolean isSkipped(Diagnostic warning, ProcessEnvironment environment) {
-    return new SkippedRules(Set.of()).contain(warning)
-        || LintRule.of(warning)
-            .filter(rule -> ProjectSettings.words("skip_rules", environment).contains(rule.id()))
-            .isPresent();
-  }
-
-  /** Returns them for {@code plumb lint}. */
+  /** Returns the findings for {@code plumb lint}. */
   public List<Diagnostic> forLint() {
     return find(true);
   }
@@ -58,10 +54,11 @@ public record VariableWarnings(
         ProjectSettings.exist(environment)
             || Files.exists(here.resolve("ansible.cfg"))
             || Files.isDirectory(here.resolve("roles"));
-    List<Diagnostic> found = new ArrayList<>(MisreadValues.in(playbooks, hosts, extraVars));
+    List<Diagnostic> found =
+        new ArrayList<>(new MisreadValues(skipped).in(playbooks, hosts, extraVars));
     found.addAll(
         new GivenVariables(hosts, extraVars)
-            .check(playbooks, isProject ? Optional.of(here) : Optional.empty(), isLint));
+            .check(playbooks, isProject ? Optional.of(here) : Optional.empty(), isLint, skipped));
     return found;
   }
 }

@@ -1,45 +1,42 @@
-package dev.plumb.tool.lint;
+package dev.plumb.diagnostic;
 
-import dev.plumb.diagnostic.ConflictMarkers;
-import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.DidYouMean;
-import dev.plumb.diagnostic.ProblemKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The rules of {@code plumb lint}. Each can be switched off. {@code docs/reference/lint.md}
- * describes them; a test lints its examples.
+ * The findings that a project can {@linkplain SkippedRules declare as intended}. {@code
+ * docs/reference/lint.md} describes them; a test lints its examples. It is not part of the API of
+ * modules.
  */
 public enum LintRule {
   CERTAIN_FAILURE(ProblemKind.CERTAIN_FAILURE.summary()),
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
-  COMPARISON_IN_TAG(ProblemKind.COMPARISON_IN_TAG.summary()),
-  CONFLICT_MARKERS(ConflictMarkers.SUMMARY),
-  CRLF_TEMPLATE("Template with CRLF line endings"),
+  COMPARISON_IN_TAG("Comparison ends the directive"),
+  CONFLICT_MARKERS("Unresolved merge conflict"),
   DECIMAL_MODE("Mode is a decimal number"),
-  DEFAULT_IN_CALCULATION(ProblemKind.DEFAULT_IN_CALCULATION.summary()),
-  DEFAULT_IN_CONDITION(ProblemKind.DEFAULT_IN_CONDITION.summary()),
+  DEFAULT_IN_CALCULATION("Default takes the rest of the calculation"),
+  DEFAULT_IN_CONDITION("Default takes the rest of the condition"),
+  EMPTY_VARIABLE("Empty variable widens a removal"),
   INVALID_SETTING("Setting is not as described"),
   INVALID_TEMPLATE("Template cannot be rendered"),
   JINJA(ProblemKind.JINJA_EXPRESSION.summary()),
-  LITERAL_REFERENCE(ProblemKind.LITERAL_REFERENCE.summary()),
+  LITERAL_REFERENCE("Reference is written as text"),
   LITERAL_SECRET("Secret in plain text"),
-  MISREAD_VALUE(ProblemKind.MISREAD_VALUE.summary()),
+  MISREAD_VALUE("Value is not read as it is written"),
   MISSING_MODE("Missing mode"),
   MISSPELT_VARIABLE("Variable has no effect"),
-  MIXED_OPERANDS(ProblemKind.MIXED_OPERANDS.summary()),
+  MIXED_OPERANDS("Operator has another meaning"),
   NO_CHANGED_WHEN("Command runs every time"),
   OVERRIDDEN_VARIABLE("Variable is always overridden"),
   PACKAGE_LATEST("Version not fixed"),
   RISKY_SHELL_PIPE("Failure hidden by a pipe"),
   SHADOWED_VARIABLE("Shadowed variable"),
-  SHELL_VARIABLE(ProblemKind.SHELL_VARIABLE.summary()),
-  STRAY_INDENTATION(ProblemKind.STRAY_INDENTATION.summary()),
+  SHELL_VARIABLE("Variable of the shell is replaced"),
   TYPOGRAPHIC_QUOTES("Typographic quotes"),
-  UNRENDERED_CODE(ProblemKind.UNRENDERED_CODE.summary()),
+  UNREADABLE_VALUE("Value cannot be converted"),
+  UNRENDERED_CODE("Code is written as text"),
   UNSTABLE_TEMPLATE("Template changes on every run"),
   UNUSED("Unused definition");
 
@@ -54,14 +51,30 @@ public enum LintRule {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  String summary() {
+  public String summary() {
     return summary;
   }
 
-  /** Returns the rule that a warning is about. Errors have none, as they cannot be switched off. */
+  /** Returns a finding that stops a run: the project does not mean what it says. */
+  public Diagnostic mistake(Place place, String detail) {
+    // The command line has no comments.
+    String excuse =
+        place.source().name().equals(ProblemKind.EXTRA_VARS)
+            ? "add %s to skip_rules in plumb.yml."
+            : "add the comment \"# noqa: %s\".";
+    return Diagnostic.error(
+        summary, place, detail + "\nIf you mean it as it is, " + excuse.formatted(id()));
+  }
+
+  /** Returns a finding that may well be intended. */
+  public Diagnostic warning(Place place, String detail) {
+    return Diagnostic.warning(summary, place, detail);
+  }
+
+  /** Returns the rule that a problem is a finding of. */
   public static Optional<LintRule> of(Diagnostic problem) {
     return Arrays.stream(values())
-        .filter(rule -> !problem.isError() && rule.summary.equals(problem.summary()))
+        .filter(rule -> rule.summary.equals(problem.summary()))
         .findFirst();
   }
 
@@ -72,7 +85,7 @@ public enum LintRule {
 
   /** Returns whether an option or a comment can have this name, which need not have a rule. */
   public static boolean isAccepted(String id) {
-    return named(id).isPresent() || id.equals("changed-meaning");
+    return named(id).isPresent() || id.matches("changed-meaning|crlf-template|stray-indentation");
   }
 
   /** Returns what is wrong with the name of a rule that does not exist. */

@@ -1,0 +1,82 @@
+package dev.plumb.module.internal;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.LintRule;
+import dev.plumb.value.PythonPattern;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.PatternSyntaxException;
+
+/** Finds code in the arguments of a task that its module would write as text. */
+public final class MisreadArguments {
+  private final List<Diagnostic> found = new ArrayList<>();
+
+  private MisreadArguments() {}
+
+  /** Returns the findings in arguments that are not rendered. */
+  public static List<Diagnostic> in(Value.Entries args, boolean rendersTemplate) {
+    MisreadArguments all = new MisreadArguments();
+    if (args.map().get("regexp") instanceof Value.Text regexp) {
+      all.checkReferences(
+          args,
+          regexp.text().replaceAll(Language.FREEMARKER.interpolation(), "x"),
+          regexp.template());
+    }
+    if (!rendersTemplate) {
+      all.checkCopiedTemplate(args);
+    }
+    return all.found;
+  }
+
+  /** A template that keeps its ending on the host is meant for a program there. */
+  private void checkCopiedTemplate(Value.Entries args) {
+    if (args.map().get("src") instanceof Value.Text src
+        && TemplateNames.isTemplate(src.text(), Language.FREEMARKER)
+        && args.map().get("dest") instanceof Value.Text dest
+        && isRenderedName(src.text(), dest.text())
+        && args.get("remote_src").isEmpty()
+        && args.get("state").isEmpty()) {
+      found.add(
+          LintRule.UNRENDERED_CODE.warning(
+              src.place(),
+              "This module copies the file as it is. To render it, use the module \"template\"."));
+    }
+  }
+
+  /** Another name without an ending may be that of a directory. */
+  private static boolean isRenderedName(String src, String dest) {
+    String name = dest.substring(dest.lastIndexOf('/') + 1);
+    return ("/" + TemplateNames.onHost(src, Language.FREEMARKER)).endsWith("/" + name)
+        || name.matches("[^{}]*\\.(?!(ftlh?|j2|jinja2?|te?m?pl\\w*|d)$)\\w+");
+  }
+
+  /**
+   * @param mayHaveMoreGroups whether variables have been left out of the expression
+   */
+  private void checkReferences(Value.Entries args, String regexp, boolean mayHaveMoreGroups) {
+    Value text = args.get("replace").or(() -> args.get("line")).orElse(Value.nothing());
+    if (!text.toString().contains("\\") || !PythonPattern.hasReference(text.toString())) {
+      return;
+    }
+    int groups;
+    try {
+      groups = PythonPattern.compile(regexp).matcher("").groupCount();
+    } catch (PatternSyntaxException _) {
+      // The module reports it.
+      return;
+    }
+    if ((args.get("replace").isPresent() || args.get("backrefs").isPresent())
+        && args.get("backrefs").filter(Value.bool(false)::equals).isEmpty()
+        && !mayHaveMoreGroups
+        && PythonPattern.keepsReference(text.toString(), groups)) {
+      found.add(LintRule.LITERAL_REFERENCE.mistake(text.place(), PythonPattern.NO_GROUPS));
+    } else if (args.get("line").isPresent() && groups > 0 && args.get("backrefs").isEmpty()) {
+      found.add(
+          LintRule.LITERAL_REFERENCE.mistake(
+              text.place(),
+              "The reference to a group is written as it is. For that text, set backrefs to false. Otherwise add:\n    backrefs: true"));
+    }
+  }
+}

@@ -1,0 +1,254 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A playbook that does not mean what it says stops before any change, unless a comment means it. */
+class UnmeantPlaybooksTest {
+  private static final String CONFLICT = "<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> other\n";
+
+  private final Project project;
+
+  UnmeantPlaybooksTest(@TempDir Path directory) {
+    project = new Project(directory);
+    project.write(
+        "group_vars/all.yml",
+        """
+        wipe: true
+        stage: production
+        port: 80
+        blocked: [22]
+        root_login: no
+        release: 1.10
+        pin: 0123456
+        memory: 2G
+        tls: enabled
+        empty: ""
+        users: [{name: ann, shell: bash}, {name: bob}]
+        top: %s
+        site_dir: ${top}/sites/${empty}
+        """
+            .formatted(directory));
+    project.write("sites/blog/index", "text");
+    project.write("ports", "shop 80\nblog 81\n");
+    project.write("templates/merge.ftl", CONFLICT);
+    project.write("templates/whole.ftl", "<#include 'merge.ftl'>");
+    project.write("templates/square.ftl", "[#ftl square_brackets]\nlisten ${port};\n");
+    project.write("files/tree/a/b/c.conf", CONFLICT);
+    project.write("files/large.sql", CONFLICT + "select 1;\n".repeat(20_000));
+  }
+
+  private int apply(String task, String... options) {
+    return project.run(
+        "apply",
+        "- copy: {dest: '${top}/first', content: x}\n- " + task.replace("¶", "\n  "),
+        options);
+  }
+
+  private void assertRefused(int status, String message) {
+    assertThat(status).as(project::output).isEqualTo(5);
+    assertThat(project.output().replaceAll("\\s+", " ")).contains(message);
+    assertThat(project.file("first")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '¦',
+      quoteCharacter = '´',
+      textBlock =
+          """
+          default-in-condition ¦ (wipe!false) && ¦ ping:¶when: wipe!false && stage == "staging"
+          conflict-markers  ¦ merge.ftl:1 ¦ template: {src: merge.ftl, dest: '${top}/a'}
+          conflict-markers  ¦ merge.ftl:1 ¦ template: {src: whole.ftl, dest: '${top}/a'}
+          conflict-markers  ¦ c.conf:1    ¦ copy: {src: tree/, dest: '${top}/a/'}
+          conflict-markers  ¦ large.sql:1 ¦ copy: {src: large.sql, dest: '${top}/a'}
+          conflict-markers  ¦ large.sql:1 ¦ debug: {msg: '${file("large.sql")?length}'}
+          misread-value     ¦ "no"        ¦ debug: {msg: 'PermitRootLogin ${root_login}'}
+          misread-value     ¦ "no"        ¦ debug: {msg: '${"a " + root_login}'}
+          misread-value     ¦ "no"        ¦ debug: {msg: '${[root_login]?join(",")}'}
+          misread-value     ¦ "no"        ¦ debug: {msg: '${quote(root_login)}'}
+          misread-value     ¦ "no"        ¦ ini_file: {path: '${top}/a', section: a, option: b, value: '${root_login}'}
+          misread-value     ¦ "off"       ¦ ini_file: {path: '${top}/a', section: a, option: b, value: off}
+          misread-value     ¦ "yes"       ¦ command: {argv: [echo, yes]}
+          misread-value     ¦ "on"        ¦ command: env¶environment: {CACHE: on}
+          misread-value     ¦ as a tag    ¦ shell: ! test -d /
+          misread-value     ¦ as an anchor ¦ debug:¶  msg: &Xy12 abc
+          typographic-quotes ¦ do not quote ¦ debug:¶  msg: “Welcome”
+          mixed-operands    ¦ bool(VALUE) ¦ debug: {msg: '${ternary(given, "remove", "keep")}'}
+          mixed-operands    ¦ another type ¦ debug: {msg: '${blocked?seq_contains(number)?c}'}
+          mixed-operands    ¦ octal       ¦ debug: {msg: '${pin?c}'}
+          jinja             ¦ ${ansible_hostname} ¦ debug: {msg: 'is {{ ansible_hostname }}'}
+          unrendered-code   ¦ [=port]     ¦ template: {src: square.ftl, dest: '${top}/a'}
+          literal-reference ¦ backrefs: true ¦ lineinfile: {path: '${top}/ports', regexp: '^(shop ).*', line: '\\g<1>81'}
+          shell-variable    ¦ sets this variable ¦ shell: for port in 1 2; do echo ${port}; done
+          empty-variable    ¦ "path"      ¦ file: {path: '${top}/sites/${empty}', state: absent}
+          empty-variable    ¦ "path"      ¦ file: {path: '${top}/sites/${unset!""}/', state: absent}
+          empty-variable    ¦ "path"      ¦ file: {path: '${top}/sites/${empty}/blog', state: absent}
+          empty-variable    ¦ "path"      ¦ file: {path: '${top + "/sites/" + empty}', state: absent}
+          empty-variable    ¦ "path"      ¦ file: {path: '${site_dir}', state: absent}
+          empty-variable    ¦ "path"      ¦ file: {path: '${item}', state: absent}¶loop: ['${top}/sites/${empty}']
+          empty-variable    ¦ "path"      ¦ file: path=${top}/sites/${empty} state=absent
+          empty-variable    ¦ "regexp"    ¦ lineinfile: {path: '${top}/ports', regexp: '^${empty}', state: absent}
+          empty-variable    ¦ "cmd"       ¦ shell: rm -rf "${top}/sites/${empty}"
+          empty-variable    ¦ "cmd"       ¦ shell: cd /; rm -f ${top}/sites/blog/${empty}*
+          """)
+  void stopsBeforeAnyChangeUnlessTheTaskMeansIt(String rule, String advice, String task) {
+    String[] given = {"-e", "given=false", "-e", "number=22"};
+
+    assertRefused(apply(task, given), advice);
+
+    assertThat(apply("name: meant # noqa: " + rule + "¶" + task, given))
+        .as(project::output)
+        .isZero();
+  }
+
+  @Test
+  void skipsARuleInRunsAsInLint() {
+    project.write("plumb.yml", "skip_rules: [conflict-markers]\n");
+
+    assertThat(apply("template: {src: merge.ftl, dest: '${top}/a'}")).as(project::output).isZero();
+    assertThat(project.plumb("lint", project.path("site.yml"))).as(project::output).isZero();
+  }
+
+  @Test
+  void letsTheCommentOfATaskHoldForItsTemplateAlone() {
+    String meant = "template: {src: merge.ftl, dest: '${top}/a'} # noqa: conflict-markers";
+    apply(meant);
+    assertThat(project.plumb("lint", project.path("site.yml"))).as(project::output).isZero();
+
+    assertThat(apply(meant + "\n- template: {src: merge.ftl, dest: '${top}/b'}")).isEqualTo(5);
+    assertThat(project.plumb("lint", project.path("site.yml"))).isEqualTo(5);
+  }
+
+  @Test
+  void readsACommentInATemplate() {
+    project.write("templates/a.ftl", "${port!80 + 1}<#-- noqa: default-in-calculation -->\n");
+
+    assertThat(apply("template: {src: a.ftl, dest: '${top}/a'}")).as(project::output).isZero();
+  }
+
+  @Test
+  void refusesAMistakeInAnIncludedFile() {
+    project.write("more.yml", "- shell: ! test -d /\n");
+
+    assertRefused(apply("include_tasks: more.yml"), "as a tag");
+  }
+
+  @Test
+  void refusesAMisspeltVariable() {
+    assertRefused(apply("debug: {msg: '${dry_run!false}'}", "-e", "dryrun=true"), "\"dry_run\"?");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '¦',
+      textBlock =
+          """
+          int(memory)                         ¦ "2G" is no number
+          int(empty)                          ¦ "" is no number
+          float("1,5")                        ¦ "1,5" is no number
+          bool(tls)                           ¦ "enabled" is no boolean
+          users?map(u -> u.shell)?join(",")   ¦ u.shell
+          users?filter(u -> u.shell == "a")   ¦ u.shell
+          """)
+  void namesWhatAnExpressionCannotRead(String expression, String advice) {
+    assertRefused(apply("debug: {msg: '${" + expression + "}'}"), advice);
+    assertThat(project.output()).doesNotContain("Failed to");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '¦',
+      textBlock =
+          """
+          v${release} ${pin}                       ¦ v1.10 0123456
+          ${pin}                                   ¦ 0123456
+          ${"v" + release} ${[pin]?join("")}       ¦ v1.10 0123456
+          ${release?c} ${release?string}           ¦ 1.10 1.10
+          ${quote(pin)}                            ¦ 0123456
+          ${int(release)} ${release + 1}           ¦ 1 2.1
+          ${root_login?c} ${wipe}                  ¦ false true
+          ${root_login?then("yes", "no")}          ¦ no
+          ${int(memory, 0)} ${bool(tls, true)}     ¦ 0 true
+          ${bool(empty)} ${truthy("no")}           ¦ false true
+          ${port!(79 + 2)} {{ .Names }}            ¦ 80 {{ .Names }}
+          """)
+  void writesWhatWasTyped(String content, String result) {
+    assertThat(apply("copy: {dest: '${top}/a', content: '" + content + "'}"))
+        .as(project::output)
+        .isZero();
+
+    assertThat(project.output()).doesNotContain("Warning");
+    assertThat(project.file("a")).hasContent(result);
+  }
+
+  @Test
+  void givesCommandsTheTypedNumber() {
+    apply("shell: printf %s $PIN >${top}/a¶environment: {PIN: 0123456}");
+
+    assertThat(project.file("a")).hasContent("0123456");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "file: {path: '${top}/old${empty}', state: absent}",
+        "file: {path: '${empty}${top}/old', state: absent}",
+        "file: {path: '${top}/${stage}/', state: absent}",
+        "file: {path: '${top}/sites/${empty}', state: directory}",
+        "file: {path: '${top}/sites/${empty}', state: absent}¶when: empty != ''",
+        "file: {path: '${top}/old<#if empty != \"\">/${empty}</#if>', state: absent}",
+        "lineinfile: {path: '${top}/ports', regexp: '^${empty}shop', state: absent}",
+        "shell: ls ${top}/sites/${empty}; rm -rf ${empty} ${top}/old",
+        "file: {path: '${top}/a', state: touch, mode: '${mode}'}¶vars: {mode: 0640}",
+        "copy: {dest: '${top}/a', content: a, force: no}¶when: '!root_login'"
+      })
+  void acceptsWhatOnlyResemblesAMistake(String task) {
+    assertThat(apply(task)).as(project::output).isZero();
+
+    assertThat(project.output()).doesNotContain("Warning");
+    assertThat(project.file("sites/blog/index")).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "- file: {path: '%s/sites/{{ site | default(\"\") }}', state: absent}",
+        "- copy: {src: large.sql, dest: '%s/a'}"
+      })
+  void losesNoDataInAnsibleContentEither(String task) {
+    String first = "- copy: {dest: '%s', content: x}\n".formatted(project.path("first"));
+
+    assertRefused(
+        project.run("apply", first + task.formatted(project.path("")), "--ansible"), "noqa");
+  }
+
+  @Test
+  void writesLfForATemplateWithCrlf() {
+    project.write("templates/env.ftl", "PORT=${port}\r\n<#include 'part.ftl'>");
+    project.write("templates/part.ftl", "HOST=db\r\n");
+
+    apply("template: {src: env.ftl, dest: '${top}/a'}");
+    assertThat(project.file("a")).content().isEqualTo("PORT=80\nHOST=db\n");
+
+    apply("template: {src: env.ftl, dest: '${top}/a', newline_sequence: \"\\r\\n\"}");
+    assertThat(project.file("a")).content().isEqualTo("PORT=80\r\nHOST=db\r\n");
+  }
+
+  @Test
+  void addsNoSecondBlockBesideOneWithoutAnEnd() {
+    String former = "# BEGIN ANSIBLE MANAGED BLOCK\nold\n";
+    project.write("a", former);
+
+    assertThat(apply("blockinfile: {path: '${top}/a', block: new}")).isEqualTo(3);
+
+    assertThat(project.output()).contains("Block has no end");
+    assertThat(project.file("a")).content().isEqualTo(former);
+  }
+}
