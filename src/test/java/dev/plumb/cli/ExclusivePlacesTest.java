@@ -151,8 +151,8 @@ class ExclusivePlacesTest extends TeamFixture {
     assertThat(plumb(0, "check site.yml")).doesNotContain("ndeclared");
 
     sh("touch ~d/added");
-    plumb(0, "check site.yml --tags none");
-    plumb(5, "apply site.yml --tags none --prune");
+    plumb(0, "check site.yml --tags tagged");
+    plumb(5, "apply site.yml --tags tagged --prune");
     at.write(
         "site.yml",
         play(

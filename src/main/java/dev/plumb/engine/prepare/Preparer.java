@@ -609,7 +609,8 @@ public final class Preparer {
         HostName other = run.delegate(written.text());
         if (!other.value().equals(written.text())
             && !AnsibleRule.PLUGIN_VARIABLES.appliesTo(task.language())
-            && task.inherited().vars().get("ansible_port").isPresent()) {
+            && task.inherited().vars().get("ansible_port").isPresent()
+            && task.inherited().vars().get("ansible_connection").isEmpty()) {
           throw new BadInputException(
               "Port of a local task",
               written.place(),
