@@ -10,6 +10,7 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.HealthAfterUndo;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.NotUndone;
+import dev.plumb.engine.prepare.CertainFailures;
 import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
@@ -152,6 +153,7 @@ public final class EngineRun {
             ? List.of()
             : preRender(
                 resolved, found, (host, task, moment) -> host.prepared().prepare(task, moment));
+    refuseCertainFailures(early);
     plays.addAll(plays(resolved));
     features.forEach(each -> each.beforePlays(plays));
 
@@ -169,6 +171,13 @@ public final class EngineRun {
         features.reversed().forEach(Feature::afterWholeRun);
       }
     });
+  }
+
+  /** A check goes on, so that it shows how much of a foreign project plumb can run. */
+  private void refuseCertainFailures(List<Diagnostic> early) {
+    if (!context.mode().check()) {
+      CertainFailures.refuse(early);
+    }
   }
 
   private boolean runPlaysOrEnd() {
@@ -310,7 +319,7 @@ public final class EngineRun {
   List<PlayTargets.PlayTarget> rehearse(List<Diagnostic> found) {
     List<PlayTargets.PlayTarget> resolved = resolve(found, false);
     Rehearsal rehearsal = new Rehearsal(context);
-    preRender(resolved, found, rehearsal);
+    refuseCertainFailures(preRender(resolved, found, rehearsal));
     resolved.forEach(rehearsal::tryHandlers);
     return resolved;
   }

@@ -7,7 +7,6 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskInclusion;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
 import dev.plumb.project.playbook.Block;
@@ -476,7 +475,7 @@ public final class PlayRun {
         rolling.clearErrors();
         isStopped = false;
       }
-      case REFRESH_INVENTORY -> refreshInventory(instance);
+      case REFRESH_INVENTORY -> refreshInventory();
       case CLEAR_FACTS -> on.forEach(host -> host.vars().clearFacts());
       case RESET_CONNECTION -> runner.forEach(on, this::resetConnection);
       case NOOP -> {}
@@ -493,14 +492,12 @@ public final class PlayRun {
     }
   }
 
-  /** In Ansible content, the play ends for hosts that the inventory no longer has. */
-  private void refreshInventory(TaskInstance instance) {
+  /** The play ends for hosts that the inventory no longer has. */
+  private void refreshInventory() {
     Set<HostName> removed = new HashSet<>(context.preparer().inputs().inventory().hosts());
     shared.inventory().refresh();
     context.preparer().inputs().inventory().hosts().forEach(removed::remove);
-    if (AnsibleRule.REFRESH_ENDS_REMOVED_HOSTS.appliesTo(instance.task().language())) {
-      hosts(host -> removed.contains(host.name())).forEach(HostRun::endPlay);
-    }
+    hosts(host -> removed.contains(host.name())).forEach(HostRun::endPlay);
   }
 
   /** Sends the probe of handler markers along with the first request. */

@@ -98,6 +98,9 @@ final class PreRenderer {
     /** Whether a task may have ended the play before the next one. */
     private boolean mayHaveEnded;
 
+    /** Whether the play has included tasks that are read only at their turn. */
+    private boolean followsUnknownTasks;
+
     /** Whether an include has reached a limit; further ones are left to their turn. */
     private boolean includesWithoutEnd;
 
@@ -109,6 +112,7 @@ final class PreRenderer {
       for (PlayTargets.PlayTarget target : targets) {
         if (target.hosts().contains(host)) {
           mayHaveEnded = false;
+          followsUnknownTasks = false;
           for (TaskInstance task : target.tasks()) {
             if (runsHere(task, target)) {
               render(task);
@@ -170,6 +174,7 @@ final class PreRenderer {
           case PreparedTask.Item.Deferred _ -> {
             if (instance.potential().includes()) {
               before.addUnknown();
+              followsUnknownTasks |= !instance.task().has(ModuleTrait.INCLUDES_VARS);
             }
             mayHaveEnded |= instance.potential().ending() == TaskPotential.Ending.BY_REQUEST;
           }
@@ -205,8 +210,9 @@ final class PreRenderer {
               || (instance.depth() == 0 && CertainFailures.isUnconditional(instance.task())))) {
         wrong.stream()
             .filter(ProblemKind::isUnsupported)
-            .forEach(
-                cause -> problems.add(CertainFailures.of(cause.withContext(context(instance)))));
+            .map(cause -> CertainFailures.of(cause.withContext(context(instance))))
+            .map(failure -> followsUnknownTasks ? CertainFailures.afterInclude(failure) : failure)
+            .forEach(problems::add);
       }
       if (isCertain(instance)) {
         wrong.stream()

@@ -31,13 +31,19 @@ public @interface Arg {
   /** The value when Ansible content lacks it, if Ansible's default is another than plumb's. */
   String ansibleDefault() default "";
 
-  /** The argument whose value this one takes when Ansible content sets only that one. */
+  /**
+   * The argument whose value this one takes when a task sets only that one; outside Ansible
+   * content, only if that is false.
+   */
   String ansibleDefaultFrom() default "";
 
   /** Whether the variable of the same name is the value when the argument is absent. */
   boolean orVariable() default false;
 
-  /** For a path on the host: the argument whose directory it starts in, in Ansible content. */
+  /**
+   * For a path on the host: the argument whose directory it starts in. Outside Ansible content, a
+   * relative path beside that argument is an error.
+   */
   String ansibleRelativeTo() default "";
 
   /**

@@ -310,7 +310,7 @@ public final class ArgReader<S extends Record> {
                   names
                       .find(arg, entries)
                       .filter(raw -> !Argument.isOmitted(raw, context))
-                      .map(raw -> inDirectory(arg, raw, entries, context))
+                      .map(raw -> inDirectory(arg, raw, entries, context, problems))
                       .or(() -> fromOther(arg, entries, place, context))
                       .or(() -> arg.substitute(place, context));
               if (value.isEmpty() && arg.required()) {
@@ -354,23 +354,32 @@ public final class ArgReader<S extends Record> {
   private Optional<Value> fromOther(
       Argument arg, Value.Entries entries, Place task, ArgContext context) {
     Argument other = names.get(arg.ansibleDefaultFrom());
-    return other == null || task.language() != Language.JINJA2
+    return other == null
+            || (task.language() != Language.JINJA2
+                && !isAnySet("!" + other.name(), entries, context))
         ? Optional.empty()
         : names.find(other, entries).filter(raw -> !Argument.isOmitted(raw, context));
   }
 
   /** Prefixes a relative path with the directory that {@link Arg#ansibleRelativeTo} names. */
-  private Value inDirectory(Argument arg, Value raw, Value.Entries entries, ArgContext context) {
+  private Value inDirectory(
+      Argument arg, Value raw, Value.Entries entries, ArgContext context, Diagnostics problems) {
     Argument directory = names.get(arg.ansibleRelativeTo());
-    return directory != null
-            && raw.place().language() == Language.JINJA2
-            && context.render(raw) instanceof Value.Text path
-            && path.text().matches("[^/~$].*")
-            && names.find(directory, entries).map(context::render).orElse(null)
-                instanceof Value.Text start
-            && !start.text().isBlank()
-        ? new Value.Text(start.text() + "/" + path.text(), false, raw.place())
-        : raw;
+    if (directory == null
+        || !(context.render(raw) instanceof Value.Text path && path.text().matches("[^/~$<].*"))
+        || !(names.find(directory, entries).map(context::render).orElse(null)
+            instanceof Value.Text start)
+        || start.text().isBlank()) {
+      return raw;
+    }
+    if (raw.place().language() != Language.JINJA2) {
+      problems.addError(
+          "Ambiguous path",
+          raw.place(),
+          "The relative \"%1$s\" can mean a path in \"%2$s\" or in the home directory. Write one of:\n    %1$s: %3$s/%4$s\n    %1$s: ~/%4$s"
+              .formatted(arg.name(), directory.name(), start, path));
+    }
+    return new Value.Text(start.text() + "/" + path.text(), false, raw.place());
   }
 
   private Value.Entries entries(Value given, Place place, Diagnostics problems) {

@@ -100,23 +100,7 @@ public final class PruningApply implements RunExecutor {
 
   private static Event.RunEnded merged(Event.RunEnded applied, Event.RunEnded pruned) {
     SortedMap<HostName, HostSummary> hosts = new TreeMap<>(applied.hosts());
-    pruned
-        .hosts()
-        .forEach((host, counts) ->
-            hosts.merge(
-                host,
-                counts,
-                (one, other) ->
-                    new HostSummary(
-                        one.ok() + other.ok(),
-                        one.changed() + other.changed(),
-                        one.unknown() + other.unknown(),
-                        one.skipped() + other.skipped(),
-                        one.failed() + other.failed(),
-                        one.refused() + other.refused(),
-                        one.unreachable() || other.unreachable(),
-                        one.locked() || other.locked(),
-                        one.roundTrips() + other.roundTrips())));
+    pruned.hosts().forEach((host, counts) -> hosts.merge(host, counts, HostSummary::plus));
     SortedMap<HostName, List<String>> undone = new TreeMap<>(applied.undone());
     undone.putAll(pruned.undone());
     Map<HostName, HealthAfterUndo> health = new HashMap<>(applied.health());

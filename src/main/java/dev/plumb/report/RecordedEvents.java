@@ -276,7 +276,8 @@ public final class RecordedEvents {
         count("refused"),
         is("unreachable"),
         is("locked"),
-        count("round_trips"));
+        count("round_trips"),
+        count("unchecked"));
   }
 
   private Optional<RecordedEvents> part(String name) {

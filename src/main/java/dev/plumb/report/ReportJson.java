@@ -125,6 +125,9 @@ final class ReportJson {
       if (counts.locked()) {
         json.writeBooleanProperty("locked", true);
       }
+      if (counts.unchecked() > 0) {
+        json.writeNumberProperty("unchecked", counts.unchecked());
+      }
       json.writeNumberProperty("round_trips", counts.roundTrips());
       json.writeEndObject();
     }

@@ -42,6 +42,16 @@ public final class RunSummary {
         run.hosts().values().stream()
             .allMatch(counts -> worst(counts) == Status.OK && counts.ok() + counts.skipped() == 0);
     add(sentence, numbers, Status.OK, hadNoTask ? "had no task to run" : "in sync", ", ");
+    int unchecked =
+        run.hosts().values().stream()
+            .filter(counts -> worst(counts) == Status.OK)
+            .mapToInt(HostSummary::unchecked)
+            .max()
+            .orElse(0);
+    if (unchecked > 0 && !sentence.isEmpty()) {
+      sentence.append(
+          ", " + unchecked + (unchecked == 1 ? " command" : " commands") + " not checked");
+    }
     add(sentence, numbers, Status.SKIPPED, "not finished", ", ");
     String separator = "; ";
     for (Status problem : List.copyOf(numbers.keySet())) {

@@ -76,6 +76,8 @@ class AnsibleArgumentsTest {
   void takesNoOtherManagerThanTheNamedOne(String task, String problem) {
     assertThat(project.run("check", "- " + task, "--ansible")).isEqualTo(3);
     assertThat(project.output()).contains(problem);
+    assertThat(project.run("check", "- " + task)).isIn(3, 5);
+    assertThat(project.output()).contains(problem);
   }
 
   @Test

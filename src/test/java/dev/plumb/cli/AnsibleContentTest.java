@@ -306,14 +306,15 @@ class AnsibleContentTest {
   }
 
   @Test
-  void runsTheTasksBeforeAMistakeAndLintsItAsAWarning() {
+  void refusesAnApplyThatIsCertainToFailAndLintsItAsAWarning() {
     String tasks =
         "- copy: {dest: %s, content: a, mode: '0644'}\n- win_ping:\n"
             .formatted(project.path("made"));
 
-    assertThat(project.run("apply", tasks, "--ansible", "--no-safe")).isNotZero();
-    assertThat(project.file("made")).hasContent("a");
-    assertThat(project.output()).contains("There is no module \"win_ping\"", "--ansible-plugins");
+    assertThat(project.run("apply", tasks, "--ansible", "--no-safe")).isEqualTo(5);
+    assertThat(project.file("made")).doesNotExist();
+    assertThat(project.output())
+        .contains("Error: Certain failure", "There is no module \"win_ping\"", "--ansible-plugins");
     assertThat(project.plumb("lint", "--ansible", project.path("site.yml"))).isZero();
     assertThat(project.output()).contains("Warning: Certain failure", "Unknown module");
   }

@@ -487,7 +487,7 @@ class AnsiblePluginsTest {
     succeeds("apply", tasks);
     assertThat(project.run("ansible-playbook", tasks, "--syntax-check")).isZero();
     assertThat(project.output()).contains("run with Ansible's modules", "no argument \"newer\"");
-    assertThat(project.run("apply", tasks, "--ansible")).isEqualTo(3);
+    assertThat(project.run("apply", tasks, "--ansible")).isEqualTo(5);
     assertThat(project.output()).contains("use --ansible-plugins");
     assertThat(
             project.run(

@@ -541,7 +541,8 @@ class EngineLawsTest {
         "roles/app/tasks/main.yml",
         "- {name: enable, command: touch DIR/log, changed_when: false}");
     run(0, "check --ansible", "roles: [app]");
-    assertThat(project.output()).contains("Commands not checked", "enable (");
+    assertThat(project.output())
+        .contains("Commands not checked", "enable (", "in sync, 1 command not checked");
     assertThat(project.file("log")).doesNotExist();
   }
 

@@ -37,9 +37,11 @@ class KeywordPlaybooksTest {
 
   static Stream<String> keywords() {
     // These change no output on a local host: see LostWorkerTest, LoginGuardLabTest, LookaheadTest.
+    // These need a file with the playbook's name, or print all facts: see SameInBothLanguagesTest.
     return PlaybookKeywords.all().stream()
         .map(Keyword::name)
         .filter(name -> !List.of("retry", "allow_lockout", "lookahead").contains(name))
+        .filter(name -> !List.of("validate_argspec", "fact_path").contains(name))
         .distinct()
         .sorted();
   }

@@ -95,7 +95,7 @@ class LargeAnsibleProjectsTest {
     project.write(SHOP + "plugins/modules/ping.py", "");
     project.write("library/ping", "#!/bin/sh\necho '{\"ping\": \"own\"}'\n");
 
-    assertThat(run(3, "- {ping: {}, collections: [acme.shop]}")).contains("acme.shop.ping");
+    assertThat(run(5, "- {ping: {}, collections: [acme.shop]}")).contains("acme.shop.ping");
     run(
         0,
         """
@@ -190,10 +190,10 @@ class LargeAnsibleProjectsTest {
   }
 
   @Test
-  void announcesEachCertainFailureOnceBeforeTheFirstTask() {
-    String output =
-        run(
-            3,
+  void announcesEachCertainFailureOnceBeforeACheck() {
+    int status =
+        project.run(
+            "check",
             """
             - debug: {msg: first task}
             - win_ping:
@@ -201,11 +201,69 @@ class LargeAnsibleProjectsTest {
             - debug: {msg: '{{ 1 | sparkle }}'}
             - {win_user: {}, when: ansible_os_family | default('') == 'Windows'}
             - {win_copy: {}, ignore_errors: true}
-            """);
+            """,
+            "--ansible");
 
+    String output = project.output();
+    assertThat(status).as(output).isEqualTo(3);
     assertThat(output.substring(0, output.indexOf("Play \"")))
         .containsOnlyOnce("no module")
         .contains("Certain failure", "no module \"win_ping\"", "no filter \"sparkle\"");
+  }
+
+  @Test
+  void appliesWhatNoHostIsCertainToFail() {
+    run(
+        0,
+        """
+        - {win_user: {}, when: ansible_os_family | default('') == 'Windows'}
+        - {win_ping: {}, tags: windows}
+        - {win_copy: {}, ignore_errors: true}
+        - {block: [win_ping: {}], rescue: [ping: {}]}
+        - {command: 'true', register: ran}
+        - {meta: end_host, when: ran.rc == 0}
+        - win_ping:
+        """,
+        "--skip-tags",
+        "windows");
+  }
+
+  @Test
+  void appliesAPlayThatAnIncludeEndsBeforeAnUnknownModule() {
+    project.write("end.yml", "- meta: end_host\n");
+
+    run(
+        0,
+        """
+        - {command: echo end, register: ran}
+        - include_tasks: "{{ ran.stdout }}.yml"
+        - win_ping:
+        """);
+  }
+
+  @Test
+  void refusesAnApplyWithASettingThatGivesVariablesOtherValues() {
+    project.write("ansible.cfg", "[defaults]\nplaybook_vars_root = bottom\n");
+
+    assertThat(run(5, "- ping:")).contains("Error: Setting of Ansible", "playbook_vars_root");
+    assertThat(project.run("check", "- ping:", "--ansible")).as(project::output).isZero();
+    assertThat(project.output()).contains("Warning: Setting of Ansible");
+  }
+
+  @Test
+  void keepsAVariableBesideAFactIfFactsAreNotInjected() {
+    project.write("ansible.cfg", "[defaults]\ninject_facts_as_vars = no\n");
+ project.write("group_vars/all.yml", "packages: own\n");
+
+    String output =
+        run(
+            0,
+            """
+            - package_facts:
+            - assert: {that: [packages == "own", ansible_facts.packages is defined]}
+            """);
+
+    assertThat(output).doesNotContain("Warning");
   }
 
   @Test

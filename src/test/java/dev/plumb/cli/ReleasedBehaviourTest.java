@@ -85,7 +85,7 @@ class ReleasedBehaviourTest {
 
     applies(ansible, "- import_role: {name: r}");
 
-    assertThat(project.output()).contains(ansible ? "in-vars" : "beside-tasks", "bookworm");
+    assertThat(project.output()).contains("in-vars", "bookworm");
   }
 
   @ParameterizedTest
@@ -127,7 +127,7 @@ class ReleasedBehaviourTest {
         .isEqualTo((byte) (ansible ? 'B' : 0x1f));
     assertThat(project.file("netrc")).hasContent(ansible ? login : "none");
     assertThat(project.file("asked")).hasContent(login);
-    assertThat(project.file("basic")).hasContent(ansible ? "none" : login);
+    assertThat(project.file("basic")).hasContent("none");
     assertThat(project.file("later")).hasContent("none");
   }
 

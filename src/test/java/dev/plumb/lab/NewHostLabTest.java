@@ -59,22 +59,18 @@ class NewHostLabTest {
         "package: {name: plan-lib, state: latest}",
         "apt: {name: 'plan-l*'}"
       })
-  void fetchesTheListsForAnsibleContent(String task) {
-    LabHosts.check(directory, HOST, "- " + task, "--ansible").endedWith(2);
-    LabHosts.apply(directory, HOST, "- " + task, "--ansible").endedWith(0);
+  void fetchesMissingLists(String task) {
+    LabHosts.check(directory, HOST, "- " + task).endedWith(2);
+    LabHosts.apply(directory, HOST, "- " + task).endedWith(0);
 
     assertThat(LabHosts.output(HOST, "cat /etc/plan-lib/settings")).isEqualTo("1");
   }
 
   @Test
-  void fetchesNoListsAgainstTheTaskOrInItsOwnLanguage() {
-    Ran refused =
-        LabHosts.apply(
-            directory, HOST, "- apt: {name: plan-lib, update_cache: false}", "--ansible");
-    Ran own = LabHosts.apply(directory, HOST, "- apt: {name: plan-lib}");
+  void fetchesNoListsAgainstTheTask() {
+    Ran refused = LabHosts.apply(directory, HOST, "- apt: {name: plan-lib, update_cache: false}");
 
     assertThat(refused.endedWith(3).out()).contains("No such package");
-    assertThat(own.endedWith(3).out()).contains("No such package");
   }
 
   @Test

@@ -54,7 +54,7 @@ class ExitStatusTest {
 
   @Test
   void reportsAHostThatAnotherRunHasLocked() {
-    HostSummary locked = new HostSummary(1, 1, 0, 0, 0, 0, false, true, 1);
+    HostSummary locked = new HostSummary(1, 1, 0, 0, 0, 0, false, true, 1, 0);
     assertThat(ExitStatus.of(ended(locked, false), Mode.APPLY).number()).isEqualTo(7);
   }
 

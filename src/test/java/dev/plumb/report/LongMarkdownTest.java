@@ -43,7 +43,7 @@ class LongMarkdownTest {
   private String page(int changedHosts) throws IOException {
     TreeMap<HostName, HostSummary> hosts = new TreeMap<>();
     for (int i = 0; i < changedHosts; i++) {
-      hosts.put(new HostName("node" + i), new HostSummary(0, 1, 0, 0, 0, 0, false, false, 1));
+      hosts.put(new HostName("node" + i), new HostSummary(0, 1, 0, 0, 0, 0, false, 1));
     }
     report.accept(new Event.RunEnded(hosts, Duration.ZERO, false));
     String page = Files.readString(file);

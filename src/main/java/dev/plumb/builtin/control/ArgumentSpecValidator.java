@@ -71,9 +71,7 @@ final class ArgumentSpecValidator {
 
   private static Stream<String> names(String name, Value rules) {
     Optional<Value> aliases =
-        rules instanceof Value.Entries entries && converts(entries)
-            ? entries.get("aliases")
-            : Optional.empty();
+        rules instanceof Value.Entries entries ? entries.get("aliases") : Optional.empty();
     return Stream.concat(
         Stream.of(name), aliases.map(OptionRelations::names).stream().flatMap(List::stream));
   }
@@ -167,9 +165,7 @@ final class ArgumentSpecValidator {
         if (each.get(i) instanceof Value.Entries entries) {
           String path = value instanceof Value.Items ? name + "[" + i + "]." : name + ".";
           check(inner, entries.map(), path);
-          if (converts(rules)) {
-            checkRelations(rules, inner, entries, path.substring(0, path.length() - 1));
-          }
+          checkRelations(rules, inner, entries, path.substring(0, path.length() - 1));
         }
       }
     }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.control;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Sets variables of the host. */
 public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
@@ -19,7 +21,8 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
   record Spec(
       @Arg(doc = "The variables and their values.", example = "{etcd_state: existing}", rest = true)
           Value.Entries facts,
-      @Arg(doc = "In Ansible content: whether the variables are facts too.") boolean cacheable,
+      @Arg(doc = "Whether the variables are in ansible_facts too, and in the fact cache.")
+          boolean cacheable,
       @Arg(
               doc = "The files that the variables are from. Set by include_vars, for its result.",
               example = "[vars/debian.yml]")
@@ -34,16 +37,26 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
         Names.checkVariables(facts.map().keySet());
       }
       if (ansibleIncludedVarFiles.isEmpty() && !staysAsGiven(facts)) {
-        // As in Ansible before 2.19. A template with conditions yields a text, and any text would
-        // count as
-        // true.
+        // A template with conditions can only yield a string.
         Map<String, Value> typed = new LinkedHashMap<>(facts.map());
         typed.replaceAll((_, value) ->
-            value instanceof Value.Text text && text.text().matches("(?i)true|false")
+            value instanceof Value.Text text
+                    && text.text().matches("(?i)true|false")
+                    && !isQuoted(text)
                 ? Value.bool(Boolean.parseBoolean(text.text()))
                 : value);
         facts = new Value.Entries(typed, facts.keyPlaces(), facts.open(), facts.place());
       }
+    }
+
+    private static boolean isQuoted(Value.Text text) {
+      Place place = text.place();
+      List<String> lines = place.source().lines();
+      return place.known()
+          && place.line() <= lines.size()
+          && Stream.of("\"", "'")
+              .anyMatch(quote ->
+                  lines.get(place.line() - 1).startsWith(quote + text + quote, place.column() - 1));
     }
 
     private static boolean staysAsGiven(Value.Entries facts) {

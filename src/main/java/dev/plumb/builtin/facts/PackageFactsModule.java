@@ -1,7 +1,5 @@
 package dev.plumb.builtin.facts;
 
-import dev.plumb.diagnostic.Language;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -12,7 +10,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,24 +23,18 @@ public final class PackageFactsModule
     implements ReadOnlyModule<PackageFactsModule.Spec, Map<String, Value>> {
 
   record Spec(
-      @Arg(
-              doc =
-                  "In Ansible content: the package managers to ask. Otherwise the host's own is asked.",
-              example = "auto")
+      @Arg(doc = "The package managers to ask (default: the host's own).", example = "auto")
           List<String> manager,
       @Arg(
-              doc =
-                  "In Ansible content: first ends with the first manager that has packages, all asks each.",
+              doc = "first ends with the first manager that has packages, all asks each.",
               example = "first",
               defaultValue = "first")
-          String strategy,
-      @Canonical.Omitted Language language) {
+          String strategy) {
 
     /** Returns the strategy and the managers, by the script's names. */
     String[] arguments() {
-      boolean followed = AnsibleRule.NAMED_MANAGER.appliesTo(language);
       List<String> named =
-          followed && !manager.isEmpty()
+          !manager.isEmpty()
               ? manager.stream()
                   .map(name ->
                       name.toLowerCase(Locale.ROOT).replaceFirst("^(dnf5?|yum|zypper)$", "rpm"))
@@ -52,7 +43,7 @@ public final class PackageFactsModule
       Stream<String> usual =
           Stream.of("apt", "rpm", "apk", "pacman").filter(_ -> named.contains("auto"));
       return Stream.concat(
-              Stream.of(followed ? strategy : "first"),
+              Stream.of(strategy),
               Stream.concat(named.stream().filter(name -> !name.equals("auto")), usual).distinct())
           .toArray(String[]::new);
     }

@@ -40,7 +40,7 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
           List<String> filter,
       @Arg(
               doc =
-                  "In Ansible content, !local and !min leave out local facts. One probe gathers all others.",
+                  "Only !local and !min have an effect: they leave out local facts. One probe gathers all others.",
               example = "[network]")
           List<String> gatherSubset,
       @Arg(
@@ -60,9 +60,7 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
               .flatMap(each -> Stream.of(each.split(",")))
               .map(String::strip)
               .toList();
-      return AnsibleRule.SUBSET_EXCLUDES_LOCAL_FACTS.appliesTo(language)
-          && (subsets.contains("!local") || subsets.contains("!min"))
-          && !subsets.contains("local");
+      return (subsets.contains("!local") || subsets.contains("!min")) && !subsets.contains("local");
     }
 
     boolean includes(String fact) {

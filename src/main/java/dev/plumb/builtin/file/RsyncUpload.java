@@ -11,7 +11,6 @@ import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ArgContext;
 import dev.plumb.module.PathUse;
 import dev.plumb.remote.Step;
@@ -103,16 +102,9 @@ final class RsyncUpload {
     return entry instanceof FileTree.Entry.Folder ? entry.path() + "/" : entry.path();
   }
 
-  private boolean followsOptions() {
-    return AnsibleRule.UPLOAD_FOLLOWS_RSYNC_OPTIONS.appliesTo(spec.language());
-  }
-
-  /**
-   * Returns whether it goes without a part of rsync's {@code --archive}. Outside Ansible content,
-   * it has all.
-   */
+  /** Returns whether it goes without a part of rsync's {@code --archive}. */
   private boolean omits(boolean feature) {
-    return !feature && followsOptions() && !flags.has("--archive|-\\w*a\\w*");
+    return !feature && !flags.has("--archive|-\\w*a\\w*");
   }
 
   private boolean omitsModes() {
@@ -291,7 +283,7 @@ final class RsyncUpload {
    * them.
    */
   private Map<String, FileMode> directoryModes(FileSource.Folder folder, List<TargetFile> below) {
-    boolean exact = followsOptions() && !omitsModes();
+    boolean exact = spec.usesSourceModes() && !omitsModes();
     Map<String, FileMode> modes = new HashMap<>();
     for (int i = 0; i < below.size(); i++) {
       FileTree.Entry entry =

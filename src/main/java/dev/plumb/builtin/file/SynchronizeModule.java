@@ -99,13 +99,25 @@ public final class SynchronizeModule
 
     @Override
     public boolean usesSourceModes() {
-      return AnsibleRule.UPLOAD_FOLLOWS_RSYNC_OPTIONS.appliesTo(language);
+      return AnsibleRule.UPLOAD_AS_BY_RSYNC.appliesTo(language);
     }
 
     Spec {
+      boolean skipsDirectory =
+          !ignored.recursive()
+              && (rsync.remoteSrc()
+                  ? !ignored.archive() && !rsync.dirs()
+                  : src.src() instanceof FileSource.Folder)
+              && rsyncOpts.stream()
+                  .noneMatch(word ->
+                      word.matches("-\\w*[adr]\\w*|--(archive|dirs|recursive|files-from.*)"));
+      if (skipsDirectory && !AnsibleRule.UPLOAD_AS_BY_RSYNC.appliesTo(language)) {
+        throw new IllegalArgumentException(
+            "copies no directory with \"archive: false\" or \"recursive: false\". Remove that argument, or write:\n    recursive: true");
+      }
       if (!rsync.remoteSrc()) {
         var _ = RsyncUpload.senderFilter(src, new UploadOptions(rsyncOpts, patternFiles));
-        if (!AnsibleRule.UPLOAD_FOLLOWS_RSYNC_OPTIONS.appliesTo(language)) {
+        if (!AnsibleRule.UPLOAD_AS_BY_RSYNC.appliesTo(language)) {
           // Only the modes of private directories matter, so the umask of a checkout changes no
           // digest.
           Map<String, FileMode> modes = new HashMap<>(src.modes());
@@ -177,7 +189,8 @@ public final class SynchronizeModule
   /** What to copy, and how rsync transports it. */
   record RsyncOptions(
       @Arg(
-              doc = "In Ansible content: the default of the next six arguments.",
+              doc =
+                  "false turns the next six arguments off, unless the task sets them. In Ansible content, true turns all six on.",
               defaultValue = "true")
           boolean archive,
       @Arg(

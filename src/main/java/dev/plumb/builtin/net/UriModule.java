@@ -94,7 +94,7 @@ public final class UriModule
           Optional<Secret> urlPassword,
       @Arg(
               doc =
-                  "In Ansible content, false is the same as negotiate_auth. Otherwise it is ignored.",
+                  "Whether the first request contains the login. false is the same as negotiate_auth.",
               example = "true",
               defaultValue = "true")
           boolean forceBasicAuth,
@@ -141,9 +141,7 @@ public final class UriModule
     }
 
     boolean negotiatesLogin() {
-      return urlUsername.isPresent()
-          && (negotiateAuth
-              || (AnsibleRule.URI_NEGOTIATES_LOGIN.appliesTo(language) && !forceBasicAuth));
+      return urlUsername.isPresent() && (negotiateAuth || !forceBasicAuth);
     }
 
     record Method(String method) {

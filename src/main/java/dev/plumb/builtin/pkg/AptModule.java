@@ -3,7 +3,6 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
@@ -229,10 +228,9 @@ public final class AptModule
     return result;
   }
 
-  /** Returns whether Ansible content counts a task for packages that updates lists as no change. */
+  /** Returns whether a task for packages has only updated the lists, which is no change. */
   static boolean keepsPackages(AptSpec spec, AptState before, AptState after) {
-    return AnsibleRule.OLD_LISTS_ARE_NO_CHANGE.appliesTo(spec.language())
-        && !spec.packages().isEmpty()
+    return !spec.packages().isEmpty()
         && before.ofPackages() instanceof AptState.Packages old
         && after.ofPackages() instanceof AptState.Packages now
         && old.packages().equals(now.packages());

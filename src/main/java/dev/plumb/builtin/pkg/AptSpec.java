@@ -31,7 +31,7 @@ record AptSpec(
     @Arg(
             doc =
                 "Whether to update the package lists before installing. With state present, a task whose packages are"
-                    + " all installed updates nothing. Without the argument, Ansible content gets them on a host that has none.",
+                    + " all installed updates nothing. Without the argument, a host that has none gets them; for deb, only in Ansible content.",
             example = "true",
             defaultValue = "false",
             aliases = {"update-cache"})
@@ -119,8 +119,7 @@ record AptSpec(
     deb = deb.filter(file -> !file.isEmpty());
     defaultRelease = defaultRelease.filter(release -> !release.isEmpty());
     name = name.filter(names -> !names.equals(List.of("")));
-    updateCache =
-        cacheValidTime.isPositive() ? Optional.of(true) : orDefault(updateCache, language);
+    updateCache = cacheValidTime.isPositive() ? Optional.of(true) : updateCache;
     if (deb.isPresent() && state != State.PRESENT && state != State.LATEST) {
       throw new IllegalArgumentException(
           "must have \"state: present\" for \"deb\"; remove a package by its \"name\"");
@@ -141,13 +140,6 @@ record AptSpec(
     if (requests.stream().map(PackageRequest::name).distinct().count() < requests.size()) {
       throw new IllegalArgumentException("must not have two versions of a package in \"name\"");
     }
-  }
-
-  /** Only Ansible content tells a missing {@code update_cache} from a false one. */
-  static Optional<Boolean> orDefault(Optional<Boolean> updateCache, Language language) {
-    return AnsibleRule.APT_FETCHES_MISSING_LISTS.appliesTo(language)
-        ? updateCache
-        : Optional.of(updateCache.orElse(false));
   }
 
   /** Returns the spec of a task that only updates the package lists. */
@@ -205,11 +197,15 @@ record AptSpec(
     return updateCache.orElse(false);
   }
 
-  /** Whether a host without any lists gets them. Ansible fetches them to install python3-apt. */
+  /**
+   * Whether a host without any lists gets them. A file can be meant for a host without a mirror.
+   */
   boolean fetchesMissingLists() {
     return state != State.ABSENT
         && updateCache.orElse(true)
-        && (name.isPresent() || deb.isPresent() || upgrades());
+        && (name.isPresent()
+            || upgrades()
+            || (deb.isPresent() && AnsibleRule.DEB_FETCHES_MISSING_LISTS.appliesTo(language)));
   }
 
   /** Returns the same task with {@code update_cache}. */

@@ -81,7 +81,7 @@ public final class PackageModule
       @Arg(
               doc =
                   "Whether to update the package lists before installing. A task whose packages are"
-                      + " all installed updates nothing. With state latest, apk and pacman always do, which is a change. Without the argument, Ansible content gets them on a Debian host that has none.",
+                      + " all installed updates nothing. With state latest, apk and pacman always do, which is a change. Without the argument, a Debian host that has none gets them.",
               example = "true",
               defaultValue = "false",
               aliases = {"update-cache", "refresh", "expire-cache"})
@@ -116,7 +116,7 @@ public final class PackageModule
       @Arg(doc = "With dnf, yum and zypper: whether to accept packages without valid signatures.")
           boolean disableGpgCheck,
       @Arg(
-              doc = "In Ansible content: the package manager to use. Otherwise the host decides.",
+              doc = "The package manager to use (default: the host's own).",
               example = "auto",
               aliases = "use_backend")
           Optional<String> use,
@@ -146,7 +146,6 @@ public final class PackageModule
       implements Housekeeping.FollowsLists, StatesEffects {
 
     Spec {
-      updateCache = AptSpec.orDefault(updateCache, language);
       name =
           name.map(
               names -> names.stream().map(String::strip).filter(one -> !one.isEmpty()).toList());
@@ -194,7 +193,7 @@ public final class PackageModule
 
     /** Returns the package manager that the task asks for; empty if the host decides. */
     String manager() {
-      return use.filter(one -> !one.equals("auto") && AnsibleRule.NAMED_MANAGER.appliesTo(language))
+      return use.filter(one -> !one.equals("auto"))
           .map(one -> one.replaceFirst(".*\\.", ""))
           .orElse("");
     }

@@ -377,8 +377,7 @@ public final class ServiceModule
   @Override
   public List<Diagnostic> warnings(ServiceSpec spec, ServiceFound found) {
     String other = found.unit() instanceof UnitState.InitScript ? "systemd" : "sysvinit";
-    return AnsibleRule.NAMED_MANAGER.appliesTo(spec.language())
-            && spec.use().orElse("").contains(other)
+    return spec.use().orElse("").contains(other)
         ? List.of(
             Diagnostic.warning(
                 "Other init system",

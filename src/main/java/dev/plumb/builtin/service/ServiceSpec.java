@@ -54,7 +54,7 @@ record ServiceSpec(
         Duration sleep,
     @Arg(
             doc =
-                "The init system that the task expects. The host's own is used; Ansible content reports another.",
+                "The init system that the task expects. The host's own is used; another gets a warning, and a supervisor such as runit is an error.",
             example = "systemd")
         Optional<String> use,
     @Arg(
@@ -132,9 +132,8 @@ record ServiceSpec(
     if (scope != ManagerScope.SYSTEM && !restartWhenNewer.isEmpty()) {
       throw new IllegalArgumentException("must have \"scope: system\" for \"restart_when_newer\"");
     }
-    if (AnsibleRule.NAMED_MANAGER.appliesTo(language)
-        && use.orElse("")
-            .matches("(.*\\.)?(runit|svc|nosh|monit|launchd|openwrt_init|supervisorctl)")) {
+    if (use.orElse("")
+        .matches("(.*\\.)?(runit|svc|nosh|monit|launchd|openwrt_init|supervisorctl)")) {
       throw Unsupported.limit("\"use: %s\"; use that module instead".formatted(use.orElseThrow()));
     }
     // Roles compute daemon_reload, so it can be false.

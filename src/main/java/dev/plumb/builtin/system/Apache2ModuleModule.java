@@ -3,7 +3,6 @@ package dev.plumb.builtin.system;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.effect.HostEffect;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -14,7 +13,6 @@ import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
-import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
@@ -22,6 +20,10 @@ import java.util.Optional;
 
 /** Enables and disables modules of Apache on Debian and its relatives. */
 public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule.Spec, Boolean> {
+
+  /** A site that needs several modules is invalid until it has the last one. */
+  private static final String TESTED =
+      "if apache2ctl -t 2>/dev/null; then \"$@\" && apache2ctl -t; else \"$@\"; fi";
 
   record Spec(
       @Arg(doc = "The module.", example = "rewrite") String name,
@@ -34,11 +36,11 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
           Optional<String> identifier,
       @Arg(
               doc =
-                  "In Ansible content: whether a change can leave an invalid configuration, as between two MPMs. Otherwise it is never checked.")
+                  "Whether a change can make a valid configuration invalid. A change of an MPM always can.")
           boolean ignoreConfigcheck,
       @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb has no such warning.")
           boolean warnMpmAbsent,
-      Language language)
+      Language language) // Stored digests contain the language.
       implements StatesEffects {
 
     Spec {
@@ -101,14 +103,15 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
   @Override
   public Plan<Boolean> plan(Spec spec, Boolean enabled) {
     boolean wanted = spec.state() == Presence.PRESENT;
-    Step change =
-        new CommandBuilder(wanted ? "a2enmod" : "a2dismod")
-            .addIf(spec.force(), "--force")
-            .add("--quiet", spec.name())
-            .uninterruptedStep();
-    return AnsibleRule.APACHE_CHECKS_CONFIGURATION.appliesTo(spec.language())
-            && !spec.ignoreConfigcheck()
-        ? Plan.converge("enabled", enabled, wanted, change, Step.run("apache2ctl", "-t"))
-        : Plan.converge("enabled", enabled, wanted, change);
+    String program = wanted ? "a2enmod" : "a2dismod";
+    CommandBuilder change =
+        spec.ignoreConfigcheck() || spec.name().startsWith("mpm_")
+            ? new CommandBuilder(program)
+            : new CommandBuilder("sh", "-c", TESTED, "sh", program);
+    return Plan.converge(
+        "enabled",
+        enabled,
+        wanted,
+        change.addIf(spec.force(), "--force").add("--quiet", spec.name()).uninterruptedStep());
   }
 }

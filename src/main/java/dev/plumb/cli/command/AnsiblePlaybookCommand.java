@@ -5,7 +5,6 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.prepare.CertainFailures;
 import dev.plumb.language.function.ControllerAccess;
@@ -148,14 +147,12 @@ public record AnsiblePlaybookCommand(Function<List<String>, ParseResult> parser)
   /** Ansible's syntax check fails for an unknown module or keyword. */
   private static void requireKnownModules(
       PlaybookCommand.Options options, ProcessEnvironment environment) {
-    Diagnostics problems = new Diagnostics();
     ModuleRegistry modules =
         RunModules.registry(options.playbooks(), options.hosts().project(), environment);
-    CertainFailures.onAnyHost(
+    CertainFailures.refuse(
+        CertainFailures.onAnyHost(
             PlaybookCommand.playbooks(options, modules, environment),
             modules,
-            Wiring.templates(ControllerAccess.NONE, options.hosts().project()))
-        .forEach(each -> problems.addError(each.summary(), each.place(), each.detail()));
-    problems.throwIfErrors();
+            Wiring.templates(ControllerAccess.NONE, options.hosts().project())));
   }
 }

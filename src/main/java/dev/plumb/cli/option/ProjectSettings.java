@@ -417,9 +417,14 @@ public final class ProjectSettings {
     AnsibleConfig config = ProjectOptions.config(environment);
     boolean runsPlugins =
         Flags.has(given, ProjectOptions.PLUGINS) || words.contains(ProjectOptions.PLUGINS);
-    environment.printProblems(
+    Diagnostics problems = new Diagnostics();
+    problems.addAll(
         config.warnings(
-            runsPlugins, Flags.has(given, "--inventory") || words.contains("--inventory")));
+            runsPlugins,
+            Flags.has(given, "--inventory") || words.contains("--inventory"),
+            given.commandSpec().name().matches("apply|ansible-playbook|up|run|prune")));
+    problems.throwIfErrors();
+    environment.printProblems(problems.all());
     config
         .note(runsPlugins)
         .ifPresent(line -> environment.printError(_ -> Redaction.withoutControls(line) + "\n"));

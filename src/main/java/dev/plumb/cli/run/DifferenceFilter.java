@@ -150,7 +150,8 @@ final class DifferenceFilter implements EventSink {
                   counts.refused(),
                   counts.unreachable(),
                   counts.locked(),
-                  counts.roundTrips());
+                  counts.roundTrips(),
+                  counts.unchecked());
             }));
     return ended.withHosts(hosts);
   }

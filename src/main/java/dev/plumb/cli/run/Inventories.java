@@ -5,7 +5,6 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.LinkedProject;
 import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.Inventory;
@@ -101,13 +100,10 @@ public final class Inventories {
             .map(play -> play.hosts().toString()));
   }
 
-  /** Ansible content may create its hosts first, for the later plays. */
+  /** A playbook can create its hosts first, for the later plays. */
   private static boolean addsHostsFromLocalhost(Play play) {
     return Inventory.isLoopback(play.hosts().toString())
-        && play.tasks().stream()
-            .anyMatch(task ->
-                AnsibleRule.INVENTORY_OPTIONAL.appliesTo(task.language())
-                    && task.has(ModuleTrait.CHANGES_INVENTORY));
+        && play.tasks().stream().anyMatch(task -> task.has(ModuleTrait.CHANGES_INVENTORY));
   }
 
   private static void requireSources(LiveInventory inventory, Stream<String> patterns) {

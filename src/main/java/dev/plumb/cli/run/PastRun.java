@@ -102,6 +102,7 @@ public final class PastRun {
                 Collections.frequency(all, Status.REFUSED),
                 all.contains(Status.UNREACHABLE),
                 all.contains(Status.LOCKED),
+                0,
                 0)));
     return new Event.RunEnded(hosts, Duration.ZERO, true);
   }

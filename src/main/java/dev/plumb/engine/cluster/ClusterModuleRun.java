@@ -19,7 +19,6 @@ import dev.plumb.engine.task.Proposal;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.UnknownCause;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.internal.BlockedByHosts;
@@ -130,7 +129,7 @@ final class ClusterModuleRun<S extends Record, T> {
     while (!progress.states().isEmpty()) {
       switch (plan()) {
         case ClusterPlan.InSync<T> _ -> {
-          return returnsPredictions()
+          return !context.mode().check()
               ? progress.inSync()
               : progress.checkOutcomes(Optional.empty());
         }
@@ -173,13 +172,6 @@ final class ClusterModuleRun<S extends Record, T> {
       }
     }
     return progress.checkOutcomes(Optional.empty());
-  }
-
-  /** No later run follows a task that only checks in an apply, so Ansible content gets a result. */
-  private boolean returnsPredictions() {
-    return !context.mode().check()
-        && AnsibleRule.CHECKED_TASK_HAS_RESULT.appliesTo(
-            progress.participants().getFirst().call().instance().task().language());
   }
 
   Map<HostName, Outcome> apply() {

@@ -1,6 +1,7 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Templates;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
  * The warnings about Ansible content that a host is certain to reach, and that plumb cannot run.
  */
 public final class CertainFailures {
+  private static final String AFTER_INCLUDE =
+      "\nAn apply starts, because an earlier include may end the play.";
+
   private CertainFailures() {}
 
   public static Diagnostic of(Diagnostic cause) {
@@ -26,6 +30,28 @@ public final class CertainFailures {
             cause.place(),
             cause.summary() + ": " + cause.detail())
         .withContext(cause.context());
+  }
+
+  /** Marks a failure that the tasks of an include can still prevent. */
+  public static Diagnostic afterInclude(Diagnostic failure) {
+    return failure.withDetail(failure.detail() + AFTER_INCLUDE);
+  }
+
+  /**
+   * Refuses an apply that would fail after its first changes.
+   *
+   * @throws BadInputException with the certain failures among the problems
+   */
+  public static void refuse(List<Diagnostic> problems) {
+    Diagnostics errors = new Diagnostics();
+    problems.stream()
+        .filter(each ->
+            ProblemKind.CERTAIN_FAILURE.matches(each) && !each.detail().endsWith(AFTER_INCLUDE))
+        .forEach(each ->
+            errors.add(
+                Diagnostic.error(each.summary(), each.place(), each.detail())
+                    .withContext(each.context())));
+    errors.throwIfErrors();
   }
 
   /** Returns those that no variable and no inventory can prevent. */
@@ -97,7 +123,7 @@ public final class CertainFailures {
                     List.of(
                         each.place().toString(),
                         ProblemKind.CERTAIN_FAILURE.matches(each)
-                            ? each.detail()
+                            ? each.detail().replace(AFTER_INCLUDE, "")
                             : of(each).detail())))
         .toList();
   }

@@ -109,8 +109,7 @@ record RenderedArgs(
   public WithDirectories sourceWithDirectories(String name, String fileAbove, Place place) {
     // Ansible normalizes only relative paths, and for rsync DIRECTORY/. means the contents.
     boolean endsInDot =
-        name.matches("/.*/\\.")
-            && AnsibleRule.UPLOAD_FOLLOWS_RSYNC_OPTIONS.appliesTo(place.language());
+        name.matches("/.*/\\.") && AnsibleRule.UPLOAD_AS_BY_RSYNC.appliesTo(place.language());
     FileSource source = source(endsInDot ? name + "/" : name, place);
     SourceDirectories found =
         files.directories(local(name), source, fileAbove, instance.task(), instance.play(), place);

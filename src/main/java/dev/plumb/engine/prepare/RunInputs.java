@@ -55,6 +55,13 @@ public final class RunInputs {
     }
   }
 
+  /** Returns whether the facts that a module returns can hide variables. */
+  public boolean injectsFacts() {
+    return run.setting("inject_facts_as_vars")
+        .filter(on -> on.toString().equals("false"))
+        .isEmpty();
+  }
+
   /** Adds the variables of an included role that the rest of its play sees. */
   void addRoleVariables(Play play, Value.Entries defaults, Value.Entries vars) {
     if (!defaults.map().isEmpty() || !vars.map().isEmpty()) {

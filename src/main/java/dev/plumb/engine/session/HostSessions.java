@@ -154,11 +154,15 @@ public final class HostSessions {
   }
 
   /** Where and as which user facts are gathered. */
-  public record FactsAccess(HostSession session, RunAs as) {}
+  public record FactsAccess(HostSession session, RunAs as, RunAs environmentUser) {}
 
   /** Sets the last play that gathers facts; returns whether the one before had another access. */
   public boolean useForFacts(HostName host, Play play, HostSession session) {
-    FactsAccess access = new FactsAccess(session, connectionVars.factsUser(vars.host(host), play));
+    FactsAccess access =
+        new FactsAccess(
+            session,
+            connectionVars.factsUser(vars.host(host), play),
+            connectionVars.environmentUser(vars.host(host), play));
     FactsAccess before = forFacts.put(host, access);
     return before != null && !before.equals(access);
   }
@@ -166,7 +170,7 @@ public final class HostSessions {
   /** Returns where facts are gathered: a play that only uses them may have another connection. */
   public FactsAccess forFacts(HostName host, Play play) {
     return Optional.ofNullable(forFacts.get(host))
-        .orElseGet(() -> new FactsAccess(session(host, play), RunAs.LOGIN));
+        .orElseGet(() -> new FactsAccess(session(host, play), RunAs.LOGIN, RunAs.LOGIN));
   }
 
   /** Returns what earlier tasks of a check would change for tasks delegated to localhost. */

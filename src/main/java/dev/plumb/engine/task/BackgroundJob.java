@@ -1,8 +1,6 @@
 package dev.plumb.engine.task;
 
-import dev.plumb.diagnostic.Language;
 import dev.plumb.engine.event.Status;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -44,13 +42,13 @@ public final class BackgroundJob {
   }
 
   /** Returns the step that starts the steps of a task as a job, if they are a single command. */
-  static Optional<Step> start(List<Step> steps, Language language) {
+  static Optional<Step> start(List<Step> steps) {
     if (!fits(steps)) {
       return Optional.empty();
     }
     Command command = ((Step.Run) steps.getFirst()).command();
     long seconds = command.timeout().orElse(DEFAULT_LIMIT).toSeconds();
-    long limit = AnsibleRule.JOB_OUTLIVES_LIMIT.appliesTo(language) ? lifetime(seconds) : seconds;
+    long limit = lifetime(seconds);
     List<String> words =
         new ArrayList<>(List.of("/bin/sh", "-c", START.text(), "sh", Long.toString(limit)));
     words.addAll(command.words());

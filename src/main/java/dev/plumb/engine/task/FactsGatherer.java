@@ -24,6 +24,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,6 +57,8 @@ public final class FactsGatherer implements RunVars.FactsSource {
                                   fields -> fields[1].strip(),
                                   (first, _) -> first))
                       : Map.of()));
+
+  private static final String ENVIRONMENT = "ansible_env";
 
   private final TaskModule<?, ?> module;
   private final RunVars vars;
@@ -174,11 +177,56 @@ public final class FactsGatherer implements RunVars.FactsSource {
         .query(Cause.FACTS, access.as(), probe(gatherer, play.place()))) {
       case Reading.Observed<T>(T state) ->
           vars.withKeptTime(
-              host.host(), PythonFact.select(gatherer.facts(spec, state), vars, host, play));
+              host.host(),
+              PythonFact.select(
+                  withEnvironment(gatherer.facts(spec, state), gatherer, access),
+                  vars,
+                  host,
+                  play));
       case Reading.Unreadable<T>(String why) ->
           throw new BadInputException(
               "Facts not gathered", "The facts of " + host.host() + " cannot be read: " + why);
     };
+  }
+
+  /**
+   * Replaces the environment by that of the play's user, who may not be able to read other facts.
+   */
+  private <S extends Record, T> Map<String, Value> withEnvironment(
+      Map<String, Value> facts, TaskModule<S, T> gatherer, HostSessions.FactsAccess access) {
+    if (access.environmentUser().equals(access.as())
+        || !(facts.get(HostVars.FACTS) instanceof Value.Entries plain)) {
+      return facts;
+    }
+    S spec =
+        gatherer
+            .argReader()
+            .read(Value.object("gather_subset", "!local"), Place.NONE, UnrenderedArgs.INSTANCE);
+    Value found = Value.nothing();
+    try {
+      if (access
+              .session()
+              .query(Cause.FACTS, access.environmentUser(), gatherer.probe(spec).sequential())
+          instanceof Reading.Observed<T>(T state)) {
+        found = gatherer.facts(spec, state).getOrDefault(ENVIRONMENT, found);
+      }
+    } catch (UnreachableException e) {
+      if (!e.isOnlyForUser()) {
+        throw e;
+      }
+      // The other facts must not need a user whom a task has yet to create.
+      if (!access.session().pendingChanges().isEmpty()) {
+        found =
+            new Value.Unknown(
+                "an earlier task may create the user " + access.environmentUser(), Place.NONE);
+      }
+    }
+    Map<String, Value> all = new LinkedHashMap<>(facts);
+    if (!(found instanceof Value.Null)) {
+      all.put(ENVIRONMENT, found);
+      all.put(HostVars.FACTS, plain.overriddenBy(Value.object("env", found)));
+    }
+    return all;
   }
 
   private <S extends Record, T> Probe<T> probe(TaskModule<S, T> gatherer, Place place) {

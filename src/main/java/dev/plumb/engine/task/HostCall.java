@@ -161,6 +161,7 @@ public record HostCall<S extends Record, T>(
           AnsibleRule.MODULE_FACTS_ARE_VARIABLES.appliesTo(call.instance().task().language())
               || module instanceof OpaqueModule;
       if (asVariables
+          && context.preparer().inputs().injectsFacts()
           && !call.instance().task().has(ModuleTrait.GATHERS_FACTS)
           && found.get(HostVars.FACTS) instanceof Value.Entries facts) {
         // As in Ansible, each of these facts is a variable too.
@@ -170,9 +171,7 @@ public record HostCall<S extends Record, T>(
       }
     } else {
       found.forEach(target::set);
-      if (call.spec() instanceof CacheableVariables spec
-          && spec.cacheable()
-          && AnsibleRule.CACHEABLE_IS_FACT.appliesTo(call.instance().task().language())) {
+      if (call.spec() instanceof CacheableVariables spec && spec.cacheable()) {
         target.addAsFacts(found);
       }
       context.preparer().inputs().addVariableNames(found.keySet());

@@ -406,7 +406,7 @@ public final class HostRun implements HandlerHost {
   }
 
   public HostSummary summary() {
-    return counts.summary(session.roundTrips());
+    return counts.summary(session.roundTrips(), (int) RootCauses.unchecked(this, false).count());
   }
 
   public HostDifferences differences() {

@@ -456,8 +456,7 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   private Outcome housekeeping(Impact impact, T state, T expected) {
-    return AnsibleRule.STATUS_AS_IN_ANSIBLE.appliesTo(call.instance().task().language())
-            && AnsibleResults.deniesChange(module.result(call.spec(), state, expected, List.of()))
+    return AnsibleResults.deniesChange(module.result(call.spec(), state, expected, List.of()))
         ? onHost.inSync(state, List.of())
         : withResult(recordPending(impact, true, false), state, expected);
   }
@@ -569,17 +568,16 @@ final class ModuleCheck<S extends Record, T> {
     return pendingHere || task.host().hasHiddenChange() || !pending.isEmpty();
   }
 
-  /** In Ansible content, the result of an action decides whether it counts as a change. */
+  /** The result of an action decides whether it counts as a change. */
   private boolean reportsNoChange(T state) {
-    return AnsibleRule.STATUS_AS_IN_ANSIBLE.appliesTo(call.instance().task().language())
-        && !(module instanceof OpaqueModule)
+    return !(module instanceof OpaqueModule)
         && AnsibleResults.deniesChange(onHost.result(state, List.of()));
   }
 
   /** No later run follows a task that only checks in an apply, so Ansible content skips it. */
   private Outcome notRun() {
     if (task.context().mode().check()
-        || !AnsibleRule.CHECKED_TASK_HAS_RESULT.appliesTo(call.instance().task().language())
+        || !AnsibleRule.CHECKED_COMMAND_IS_SKIPPED.appliesTo(call.instance().task().language())
         || task.withholding().isWithheld()) {
       if (Query.isPossible(module, call.spec())) {
         task.host().unknowns().addNotRun(call.instance());
@@ -595,11 +593,9 @@ final class ModuleCheck<S extends Record, T> {
     return AnsibleResults.withoutOutput(outcome, call.instance().task());
   }
 
-  /** In an apply, later tasks of Ansible content read the result of a task that only checks. */
+  /** In an apply, later tasks read the result of a task that only checks. */
   private Outcome withResult(Outcome changed, T before, T expected) {
-    return task.context().mode().check()
-            || !AnsibleRule.CHECKED_TASK_HAS_RESULT.appliesTo(call.instance().task().language())
-            || call.instance().task().register().isEmpty()
+    return task.context().mode().check() || call.instance().task().register().isEmpty()
         ? changed
         : withoutOutput(
             Outcome.of(Status.CHANGED, false)

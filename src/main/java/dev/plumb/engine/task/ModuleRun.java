@@ -23,7 +23,6 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepFailure;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.vars.HostVars;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Findings;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
@@ -281,10 +280,7 @@ final class ModuleRun<S extends Record, T> {
     return (same ? Outcome.of(Status.OK, false) : changed)
         .with(
             withBackup(
-                AnsibleRule.RESULT_HAS_EARLIER_STATE.appliesTo(task.language())
-                    ? module.result(call.spec(), before, after.orElse(before), results.own())
-                    : onHost.result(after.orElse(before), results.own()),
-                results));
+                module.result(call.spec(), before, after.orElse(before), results.own()), results));
   }
 
   /** Returns what an action has fetched, so that a check can tell a new version from drift. */

@@ -81,7 +81,7 @@ public record Proposal(
     }
     // The next round of a cluster module depends on these steps.
     return task.has(TaskFlag.RUNS_IN_BACKGROUND) && turn.call().module() instanceof TaskModule
-        ? BackgroundJob.start(steps, task.language()).map(List::of).orElse(steps)
+        ? BackgroundJob.start(steps).map(List::of).orElse(steps)
         : steps;
   }
 

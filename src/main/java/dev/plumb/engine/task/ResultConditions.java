@@ -4,7 +4,6 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.project.playbook.Loop;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -30,13 +29,7 @@ final class ResultConditions {
     if (outcome.failed() && on.task().neverFails()) {
       on.context().confinement().ifPresent(test -> test.hidesFailure(on.host().name(), on.task()));
     }
-    return applyChangedWhen(
-        call,
-        applyFailedWhen(
-            call,
-            AnsibleRule.STATUS_AS_IN_ANSIBLE.appliesTo(on.task().language())
-                ? AnsibleResults.asReported(outcome)
-                : outcome));
+    return applyChangedWhen(call, applyFailedWhen(call, AnsibleResults.asReported(outcome)));
   }
 
   private Outcome applyFailedWhen(ModuleCall<?, ?> call, Outcome outcome) {

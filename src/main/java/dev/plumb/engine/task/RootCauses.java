@@ -75,16 +75,7 @@ public final class RootCauses {
       Collection<HostRun> hosts, boolean verbose, boolean isPlan) {
     List<String> all =
         hosts.stream()
-            .flatMap(host -> host.unknowns().notRun().stream())
-            .filter(instance -> isPlan || !instance.isHandler())
-            .map(TaskInstance::task)
-            .filter(task ->
-                task.neverChanges()
-                    && task.register().isEmpty()
-                    && (isPlan
-                        || (task.location().role().isPresent()
-                            && AnsibleRule.UNCHECKED_COMMANDS_ARE_NAMED.appliesTo(
-                                task.language()))))
+            .flatMap(host -> unchecked(host, isPlan))
             .map(task -> "\n    %s (%s)".formatted(task.name(), task.location().place()))
             .distinct()
             .toList();
@@ -101,5 +92,17 @@ public final class RootCauses {
                 Place.NONE,
                 "These commands have \"changed_when: false\", so the check does not count them, and sees no drift in what they set. Add those that only read to read_only_tasks:"
                     + lines));
+  }
+
+  static Stream<Task> unchecked(HostRun host, boolean isPlan) {
+    return host.unknowns().notRun().stream()
+        .filter(instance -> isPlan || !instance.isHandler())
+        .map(TaskInstance::task)
+        .filter(task ->
+            task.neverChanges()
+                && task.register().isEmpty()
+                && (isPlan
+                    || (task.location().role().isPresent()
+                        && AnsibleRule.UNCHECKED_COMMANDS_ARE_NAMED.appliesTo(task.language()))));
   }
 }

@@ -18,7 +18,7 @@ final class StatusCounts {
     }
   }
 
-  HostSummary summary(int roundTrips) {
+  HostSummary summary(int roundTrips, int unchecked) {
     return new HostSummary(
         count(Status.OK),
         count(Status.CHANGED),
@@ -28,7 +28,8 @@ final class StatusCounts {
         count(Status.REFUSED),
         count(Status.UNREACHABLE) > 0,
         count(Status.LOCKED) > 0,
-        roundTrips);
+        roundTrips,
+        unchecked);
   }
 
   private int count(Status status) {

@@ -9,14 +9,12 @@ import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.TimedResult;
-import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.value.Heap;
 import dev.plumb.value.Value;
@@ -191,14 +189,13 @@ public final class TaskRun {
 
   /** Adds what an include of variables has read to its result. */
   private static Outcome withIncludedVars(Outcome outcome, ModuleCall<?, ?> call) {
-    Task include = call.instance().task();
-    if (!include.has(ModuleTrait.INCLUDES_VARS)
-        || !AnsibleRule.INCLUDED_VARS_RETURNED.appliesTo(include.language())) {
+    if (!call.instance().task().has(ModuleTrait.INCLUDES_VARS)) {
       return outcome;
     }
     for (List<TaskInstance> setters : call.instance().included(call)) {
       for (TaskInstance setter : setters) {
-        if (setter.task().args() instanceof Value.Entries args) {
+        if (setter.task().args() instanceof Value.Entries args
+            && args.get(INCLUDED_FILES).isPresent()) {
           Map<String, Value> vars = new LinkedHashMap<>(args.map());
           Value files = requireNonNull(vars.remove(INCLUDED_FILES));
           // A setter that merges has the file's own values in a variable.

@@ -17,6 +17,7 @@ import dev.plumb.remote.ssh.SshDirective;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import dev.plumb.value.UnknownValueException;
+import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.Collections;
@@ -82,9 +83,21 @@ public final class ConnectionVars {
 
   /** Returns who gathers the facts of a play: in Ansible content, the user that it becomes. */
   public RunAs factsUser(HostVars host, Play play) {
-    if (!AnsibleRule.FACTS_WITH_BECOME.appliesTo(play.place().language())) {
-      return RunAs.LOGIN;
-    }
+    return AnsibleRule.FACTS_WITH_BECOME.appliesTo(play.place().language())
+        ? playUser(host, play)
+        : RunAs.LOGIN;
+  }
+
+  /**
+   * Returns whose environment is {@code ansible_env}. A play that becomes root often means the
+   * login's home.
+   */
+  public RunAs environmentUser(HostVars host, Play play) {
+    RunAs user = playUser(host, play);
+    return user.equals(RunAs.user(UserName.ROOT)) ? factsUser(host, play) : user;
+  }
+
+  private RunAs playUser(HostVars host, Play play) {
     HostScope scope = new HostScope(run, host, play, Optional.empty(), Map.of(), Moment.EARLY);
     try {
       return new UserVars(options, templates, scope)

@@ -360,7 +360,9 @@ public final class HostScope implements Scope {
                 ? Optional.of(Value.Entries.EMPTY)
                 : Optional.empty())
         .or(() ->
-            task.filter(each -> AnsibleRule.ROLE_NAME_VARIABLES.appliesTo(each.language()))
+            task.filter(each ->
+                    !name.equals("role_names")
+                        || AnsibleRule.ROLE_NAMES_VARIABLE.appliesTo(each.language()))
                 .flatMap(t -> run.roleNames().variable(name, play, t, run)))
         .or(() -> name.equals(Task.CURRENT) ? currentResult() : Optional.empty())
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());

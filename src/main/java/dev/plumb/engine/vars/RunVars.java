@@ -2,7 +2,6 @@ package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.project.inventory.FactCache;
@@ -394,9 +393,8 @@ public final class RunVars {
     }
     if (task.has(ModuleTrait.ADDS_FACTS)
         || task.has(TaskFlag.CHANGES_FACTS)
-        || (task.has(ModuleTrait.SETS_VARIABLES)
-            && AnsibleRule.CACHEABLE_IS_FACT.appliesTo(task.language())
-            && CacheableVariables.mayBeAskedBy(task.args()))) {
+        || (task.has(ModuleTrait.SETS_VARIABLES) && CacheableVariables.mayBeAskedBy(task.args()))) {
+
       names.add(HostVars.FACTS);
     }
     if (task.has(ModuleTrait.ADDS_HOST) && task.args() instanceof Value.Entries entries) {
@@ -513,11 +511,9 @@ public final class RunVars {
       case "ansible_parent_role_names" ->
           task.flatMap(each -> each.location().role())
               .flatMap(Role::parent)
-              .map(parent ->
-                  Value.texts(parent.withParents().map(each -> roleName(each, task)).toList()));
+              .map(parent -> Value.texts(parent.withParents().map(Role::fullName).toList()));
       case "ansible_role_name" ->
-          task.flatMap(each -> each.location().role())
-              .map(role -> Value.text(roleName(role, task)));
+          task.flatMap(each -> each.location().role()).map(role -> Value.text(role.fullName()));
       case "role_name" ->
           task.flatMap(each -> each.location().role()).map(Role::name).map(Value::text);
       case "role_path" ->
@@ -615,7 +611,7 @@ public final class RunVars {
     return Value.texts(hosts.stream().map(HostName::value).toList());
   }
 
-  Optional<Value> setting(String name) {
+  public Optional<Value> setting(String name) {
     return Optional.ofNullable(rules.settings().get(name));
   }
 
@@ -628,12 +624,6 @@ public final class RunVars {
   /** Moves the warnings about variables since the last call into a list. */
   public void takeWarnings(List<Diagnostic> into) {
     warnings.drainTo(into);
-  }
-
-  private static String roleName(Role role, Optional<Task> task) {
-    return AnsibleRule.ROLE_NAMES_HAVE_COLLECTION.appliesTo(task.orElseThrow().language())
-        ? role.fullName()
-        : role.name();
   }
 
   public boolean cachesFacts() {

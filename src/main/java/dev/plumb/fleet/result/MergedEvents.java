@@ -138,8 +138,7 @@ public final class MergedEvents {
     TreeMap<HostName, HostSummary> all = new TreeMap<>(end.hosts());
     changed.forEach((host, more) ->
         all.computeIfPresent(
-            host,
-            (_, counts) -> sum(counts, new HostSummary(-more, more, 0, 0, 0, 0, false, false, 0))));
+            host, (_, counts) -> counts.plus(new HostSummary(-more, more, 0, 0, 0, 0, false, 0))));
     return new Event.RunEnded(
             all, end.duration(), end.interrupted(), end.stopped(), end.notAttempted())
         .with(end.outages());
@@ -148,19 +147,5 @@ public final class MergedEvents {
   /** Returns how each unit ended that did, by its number. */
   public Map<Integer, Event.RunEnded> ended() {
     return ended;
-  }
-
-  /** Adds the counts of a host. */
-  static HostSummary sum(HostSummary one, HostSummary other) {
-    return new HostSummary(
-        one.ok() + other.ok(),
-        one.changed() + other.changed(),
-        one.unknown() + other.unknown(),
-        one.skipped() + other.skipped(),
-        one.failed() + other.failed(),
-        one.refused() + other.refused(),
-        one.unreachable() || other.unreachable(),
-        one.locked() || other.locked(),
-        one.roundTrips() + other.roundTrips());
   }
 }

@@ -56,7 +56,7 @@ public final class RunTotals {
       outages.addAll(end.get().outages());
       interrupted |= end.get().interrupted();
     }
-    all.forEach((host, counts) -> hosts.merge(host, counts, MergedEvents::sum));
+    all.forEach((host, counts) -> hosts.merge(host, counts, HostSummary::plus));
   }
 
   /** Returns whether a host takes part in later plays. */

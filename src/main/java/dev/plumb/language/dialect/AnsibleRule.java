@@ -16,13 +16,12 @@ public enum AnsibleRule {
       "is a warning even if other plays have hosts"),
   ERRORS_WHEN_REACHED(
       "an error in a task, a variable or an included file",
-      "fails only the hosts that reach it, and is a warning before the run"),
+      "fails only the hosts that reach it, and is a warning before the run. An apply does not start if a host is [certain to reach](lint.md#certain-failure) what plumb lacks"),
   INCLUDE_KEEPS_TAGS(
       "tags of an include", "select the include, and are not passed on to its tasks"),
   LATE_KEYWORDS(
       "`run_once`, `check_mode`, `diff`, `any_errors_fatal`, `ignore_unreachable`, `delegate_facts`, the module of `action`",
       "can be templates that do not use `item`; the report then has an extra line for the task"),
-  MORE_PLAY_KEYWORDS("`fact_path`, `validate_argspec`", "are keywords of a play"),
   INNER_DEFAULTS_REPLACE(
       "an entry of `module_defaults`",
       "replaces the outer entry for that module instead of adding to it, and can name an action group"),
@@ -32,9 +31,7 @@ public enum AnsibleRule {
   IMPORTS_BESIDE_ENTRY_FILE(
       "an import in the file of `tasks_from`",
       "is searched next to that file first, not in `tasks/`"),
-  PLUGIN_MODULE_CALLS(
-      "a module of Ansible",
-      "gets null arguments, and runs with the Python that Ansible would discover if `python3` is missing or too old for the module"),
+  PLUGIN_MODULE_CALLS("a module of Ansible", "gets null arguments"),
   DIFFERENCES_WARN(
       "a task that leaves another host than Ansible's module would",
       "warns, where the module's page says so"),
@@ -64,10 +61,6 @@ public enum AnsibleRule {
   ROLES_RUN_ONCE(
       "equal entries of `roles` and `dependencies`",
       "run once on each host in a play, also if includes lead to them. An entry whose tasks were all skipped does not count"),
-  INVENTORY_OPTIONAL(
-      "no inventory", "is accepted if a play on `localhost` adds the hosts of later plays"),
-  REFRESH_ENDS_REMOVED_HOSTS(
-      "`meta: refresh_inventory`", "ends the play for hosts that are no longer in the inventory"),
 
   FIRST_HOST_CONTROLS_PLAY(
       "`when` of `end_play`, `end_batch`, `clear_facts`, `clear_host_errors`",
@@ -113,48 +106,35 @@ public enum AnsibleRule {
   LATE_VARS_FILES(
       "`vars_files`",
       "can use facts and inventory variables in a name; that file and the later ones then have the precedence of `include_vars`. A missing file fails only the hosts that need it"),
-  ROLE_VARS_DIRECTORY_FIRST(
-      "`include_vars` in a role",
-      "takes the file in `vars/` before a mapping next to the including file"),
   ROLE_IN_WORKING_DIRECTORY(
       "a role that is nowhere else", "can be a directory relative to the working directory"),
   VARS_DIRECTORY_ORDER(
       "`include_vars` with `dir`",
       "follows symbolic links, and reads a directory before its subdirectories; `ignore_files` has regular expressions"),
-  INCLUDED_VARS_RETURNED("`include_vars`", "returns the variables that it has read"),
   FACTS_STAY_AS_GIVEN(
       "`set_fact`, `include_vars`",
-      "keep strings such as `\"true\"`; `include_vars` accepts any name"),
+      "keep the string `true` or `false` that a template yields; `include_vars` accepts any name"),
   PLUGIN_VARIABLES(
       "the variables of one connection or become method",
       "win over the general ones: `ansible_ssh_user` over `ansible_user`, `ansible_sudo_user` over `ansible_become_user`. Those that plumb cannot follow are errors, not warnings"),
   CONNECTION_ALIASES(
       "`ansible_ssh_user`, `ansible_user`, and the pairs for the host, the port, the password and the key",
       "have the value of the other name in a task, if only that is set"),
-  ROLE_NAMES_HAVE_COLLECTION(
-      "`ansible_role_name`, `ansible_parent_role_names`", "include the role's collection"),
   DISTRIBUTION_FACTS(
       "the facts of the distribution",
       "have Ansible's values, such as `NA` for a missing one and the service pack as the release of SLES"),
-  ROLE_NAME_VARIABLES("`ansible_role_names` and the other variables with names of roles", "exist"),
+  ROLE_NAMES_VARIABLE("`role_names`", "is another name of `ansible_play_role_names`"),
   DELEGATE_ADDRESS(
       "`ansible_host` in a delegated task",
       "is the delegate's address, unless the task's host sets the variable"),
   FACTS_WITH_BECOME(
       "facts",
-      "are gathered as the user that the play becomes, who determines `ansible_env` and `ansible_user_id`"),
+      "are all gathered as the user that the play becomes, so `ansible_env` can be root's, and `ansible_user_id` names that user"),
   FACT_VALUES("`virtualization_type`, the loopback", "have Ansible's names, and no `macaddress`"),
-  SUBSET_EXCLUDES_LOCAL_FACTS(
-      "`gather_subset` with `!local` or `!min`",
-      "runs no program of local facts; the other facts exist with any subset"),
-  CACHEABLE_IS_FACT(
-      "`set_fact` with `cacheable`", "adds its variables to `ansible_facts` and to the fact cache"),
-  MODULE_FACTS_ARE_VARIABLES("the facts of modules such as `getent`", "are variables too"),
+  MODULE_FACTS_ARE_VARIABLES("the facts of modules such as `package_facts`", "are variables too"),
   PYTHON_BOOLEANS_IN_ENVIRONMENT("a boolean in `environment`", "becomes `True` or `False`"),
   UNKNOWN_HOME_STAYS("`~USER` in a path", "stays as it is if there is no such user"),
-  ARGUMENT_SPEC_CONVERTS(
-      "an argument specification",
-      "converts values to their types, and has aliases and relations such as `required_together`"),
+  ARGUMENT_SPEC_CONVERTS("an argument specification", "converts values to their types"),
   ARGUMENT_ERRORS_RETURNED(
       "a role with invalid arguments",
       "fails with `argument_errors`, `argument_spec_data` and `validate_args_context`"),
@@ -174,16 +154,11 @@ public enum AnsibleRule {
       "are skipped in a check, not `unknown`, if they need the effect of a task with `changed_when: false` and no change is pending"),
   UNCHANGING_TASK_IS_SKIPPED(
       "a task with `changed_when: false`", "is skipped in a check if its arguments are unknown"),
-  CHECKED_TASK_HAS_RESULT(
-      "`check_mode: true` in an apply",
-      "returns the predicted result, and skips a command without guards"),
-  STATUS_AS_IN_ANSIBLE(
-      "the status of a task",
-      "is the one that Ansible's module reports; the rows of the modules name the cases"),
+  CHECKED_COMMAND_IS_SKIPPED(
+      "a command without guards, with `check_mode: true` in an apply",
+      "is skipped and has an empty output, instead of an unknown result"),
   ACCEPTED_FAILURE_IS_NO_CHANGE(
       "a failure that `failed_when` accepts", "is a change only for a command"),
-  RESULT_HAS_EARLIER_STATE(
-      "a result", "has the keys in which Ansible describes the state before the change"),
   RESULT_HAS_DIFF(
       "`file`, `git_config`",
       "return `diff` in diff mode, with Ansible's keys except `path_content`"),
@@ -192,17 +167,11 @@ public enum AnsibleRule {
   
   INVENTORY_ADDITION_IS_CHANGE(
       "`add_host`, `group_by`", "report an addition as a change, except in a check"),
-  APACHE_CHECKS_CONFIGURATION(
-      "`apache2_module`",
-      "tests the configuration after a change, unless `ignore_configcheck` is set"),
   APT_PREFERS_REAL_PACKAGE(
       "`apt`", "installs a real package even if another one provides its name"),
-  APT_FETCHES_MISSING_LISTS(
-      "`apt`, `package` on a host without package lists",
-      "fetch the lists, unless the task has `update_cache: false`"),
-  OLD_LISTS_ARE_NO_CHANGE(
-      "`apt`, `package` with `name` and `cache_valid_time`",
-      "are no change if they only update the package lists"),
+  DEB_FETCHES_MISSING_LISTS(
+      "`apt` with `deb` on a host without package lists",
+      "fetches the lists, unless the task has `update_cache: false`"),
   UPDATE_CHANGES_ONLY_WITH_NEW_LISTS(
       "`apt`, `package` with only `update_cache`",
       "are a change only if the host has no package lists or gets newer ones"),
@@ -274,9 +243,6 @@ public enum AnsibleRule {
   PRIVATE_KEY_FORMAT(
       "`openssl_privatekey`",
       "writes PKCS #1 by default, and gives a key the passphrase that it lacks"),
-  NAMED_MANAGER(
-      "`use` of `package` and `service`, `manager` and `strategy` of `package_facts`",
-      "select the package manager. `service` refuses a supervisor such as runit, and warns of another init system than the host's"),
   RPM_DEPENDENCIES(
       "`package` with zypper or dnf",
       "leaves out recommended packages with zypper. With dnf, a removal with `autoremove` takes all unneeded packages"),
@@ -292,23 +258,17 @@ public enum AnsibleRule {
       "`daemon_reload`, `daemon_reexec` of `service`",
       "are not reported as a change, and can be false in a task without `name`"),
   SERVICE_MAY_END("`service`", "succeeds if `systemctl` does, even if the unit ends at once"),
-  UPLOAD_FOLLOWS_RSYNC_OPTIONS(
+  UPLOAD_AS_BY_RSYNC(
       "`synchronize`",
-      "applies `recursive`, `links` and `perms` to files and directories of the control machine too"),
-  JOB_OUTLIVES_LIMIT(
-      "`async` with `poll: 0`",
-      "gives the job five to nine seconds more, which a delayed reboot with `async: 1` needs"),
-  CHANGE_UPDATES_FACTS(
-      "`hostname`",
-      "updates the facts `hostname`, `nodename`, `fqdn` and `domain` when it renames the host, also in a check"),
+      "gives an existing directory the mode of its source, takes `/DIRECTORY/.` for its contents, and skips a directory without `recursive` instead of refusing it"),
   PASSWORD_AS_WRITTEN(
       "`password` of `user`", "keeps each leading `!`, and `password_lock` adds one"),
   TIMEZONE_ONLY_LINK("`timezone`", "leaves `/etc/timezone` alone on a host with systemd"),
   DOWNLOAD_ASKS_FOR_NEWER(
       "`get_url` without a checksum", "asks the server for a newer file, as with `if_newer`"),
-  URI_NEGOTIATES_LOGIN(
-      "`uri` with `force_basic_auth: false`, `get_url` without `force_basic_auth`",
-      "send the password only if the server asks for it, and let it choose the method"),
+  DOWNLOAD_NEGOTIATES_LOGIN(
+      "`get_url` without `force_basic_auth`",
+      "sends the password only if the server asks for it, and lets it choose the method"),
   REQUEST_IS_NO_CHANGE("`uri` without `dest`", "is never `changed`");
 
   private final String subject;

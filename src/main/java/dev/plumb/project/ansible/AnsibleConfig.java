@@ -264,8 +264,10 @@ public final class AnsibleConfig {
    * Returns a warning for each setting that would change a result, and that plumb does not follow.
    *
    * @param hasInventory whether an option names one, so that the setting has no effect
+   * @param changesHosts whether a setting that gives variables other values is an error
    */
-  public List<Diagnostic> warnings(boolean runsPlugins, boolean hasInventory) {
+  public List<Diagnostic> warnings(
+      boolean runsPlugins, boolean hasInventory, boolean changesHosts) {
     List<Diagnostic> warnings = new ArrayList<>();
     values.forEach((setting, given) -> {
       String key = setting.name();
@@ -281,12 +283,17 @@ public final class AnsibleConfig {
         if (ignored
             && !(needsPlugins && runsPlugins)
             && !(key.equals("fact_caching") && hasFactCache())) {
-          warnings.add(
-              Diagnostic.warning(
+          Diagnostic problem =
+              Diagnostic.error(
                   "Setting of Ansible not supported",
                   value.place(),
-                  "plumb does not follow this value of \"%s\", so results may differ from Ansible's.%s"
-                      .formatted(key, needsPlugins ? " It needs --ansible-plugins." : "")));
+                  "plumb does not follow this value of \"%s\", so results may differ from Ansible's. %s"
+                      .formatted(key, needsPlugins ? "It needs --ansible-plugins." : "Remove it."));
+          // Many projects set these without depending on them.
+          boolean isOftenIdle =
+              key.matches(
+                  "fact_caching|facts_modules|force_valid_group_names|become_allow_same_user");
+          warnings.add(changesHosts && !isOftenIdle ? problem : problem.asWarning());
         } else if (key.equals("inventory")
             && !hasInventory
             && !Files.exists(Path.of(value.text()))) {

@@ -128,28 +128,28 @@ record ConfigKey(List<String> keys, List<String> variables, Type type, Use use, 
       paramiko_connection.host_key_checking PARAMIKO_HOST_KEY_CHECKING string engine ansible_paramiko_host_key_checking
       defaults.interpreter_python PYTHON_INTERPRETER string engine interpreter_python
       inventory.host_pattern_mismatch HOST_PATTERN_MISMATCH string engine host_pattern_mismatch
-      defaults.allow_embedded_templates ALLOW_EMBEDDED_TEMPLATES boolean fixed true
-      defaults.become_plugins BECOME_PLUGINS string fixed -
+      defaults.allow_embedded_templates ALLOW_EMBEDDED_TEMPLATES boolean noted true
+      defaults.become_plugins BECOME_PLUGINS string noted -
       defaults.collections_on_ansible_version_mismatch COLLECTIONS_ON_ANSIBLE_VERSION_MISMATCH string noted warning|ignore
-      defaults.collections_scan_sys_path COLLECTIONS_SCAN_SYS_PATH boolean fixed true
-      defaults.connection_plugins CONNECTION_PLUGINS string fixed -
-      defaults.module_args MODULE_ARGS string fixed -
+      defaults.collections_scan_sys_path COLLECTIONS_SCAN_SYS_PATH boolean noted true
+      defaults.connection_plugins CONNECTION_PLUGINS string noted -
+      defaults.module_args MODULE_ARGS string noted -
       defaults.poll_interval POLL_INTERVAL string noted [1-9][0-9]*
-      selinux.special_context_filesystems SELINUX_SPECIAL_FS string fixed -
-      defaults.vault_encrypt_identity VAULT_ENCRYPT_IDENTITY string fixed -
+      selinux.special_context_filesystems SELINUX_SPECIAL_FS string noted -
+      defaults.vault_encrypt_identity VAULT_ENCRYPT_IDENTITY string noted -
       defaults.duplicate_dict_key DUPLICATE_YAML_DICT_KEY string noted warn|ignore
       defaults.enable_task_debugger ENABLE_TASK_DEBUGGER boolean noted false
-      defaults.invalid_task_attribute_failed INVALID_TASK_ATTRIBUTE_FAILED boolean fixed true
+      defaults.invalid_task_attribute_failed INVALID_TASK_ATTRIBUTE_FAILED boolean noted true
       inventory.enable_plugins INVENTORY_ENABLED string noted -
-      defaults.module_ignore_exts MODULE_IGNORE_EXTS string fixed -
-      defaults.plugin_filters_cfg - string fixed -
+      defaults.module_ignore_exts MODULE_IGNORE_EXTS string noted -
+      defaults.plugin_filters_cfg - string noted -
       defaults.retry_files_enabled RETRY_FILES_ENABLED boolean noted false
-      defaults.run_vars_plugins RUN_VARS_PLUGINS string fixed demand
-      defaults.vault_encrypt_salt VAULT_ENCRYPT_SALT string fixed -
+      defaults.run_vars_plugins RUN_VARS_PLUGINS string noted demand
+      defaults.vault_encrypt_salt VAULT_ENCRYPT_SALT string noted -
       inventory.any_unparsed_is_failed INVENTORY_ANY_UNPARSED_IS_FAILED boolean own any_unparsed_is_failed
       inventory.unparsed_is_failed INVENTORY_UNPARSED_FAILED boolean own unparsed_is_failed
       defaults.error_on_missing_handler ERROR_ON_MISSING_HANDLER boolean own error_on_missing_handler
-      defaults.error_on_undefined_vars ERROR_ON_UNDEFINED_VARS boolean fixed true
+      defaults.error_on_undefined_vars ERROR_ON_UNDEFINED_VARS boolean noted true
       defaults.executable EXECUTABLE string variable ansible_shell_executable
       defaults.fact_caching CACHE_PLUGIN string fixed (.*\\.)?memory
       defaults.fact_caching_connection CACHE_PLUGIN_CONNECTION path own cache_connection
@@ -157,17 +157,17 @@ record ConfigKey(List<String> keys, List<String> variables, Type type, Use use, 
       defaults.fact_caching_timeout CACHE_PLUGIN_TIMEOUT string own cache_timeout
       defaults.facts_modules FACTS_MODULES string fixed smart|(.*\\.)?setup
       defaults.force_valid_group_names TRANSFORM_INVALID_GROUP_CHARS string fixed never|ignore
-      defaults.inject_facts_as_vars INJECT_FACT_VARS boolean fixed true
-      defaults.jinja2_extensions JINJA2_EXTENSIONS strings fixed jinja2\\.ext\\.(do|loopcontrols)
-      defaults.null_representation NULL_REPRESENTATION string fixed -
-      defaults.playbook_dir PLAYBOOK_DIR string fixed -
+      defaults.inject_facts_as_vars INJECT_FACT_VARS boolean engine inject_facts_as_vars
+      defaults.jinja2_extensions JINJA2_EXTENSIONS strings noted jinja2\\.ext\\.(do|loopcontrols)
+      defaults.null_representation NULL_REPRESENTATION string fixed (None)?
+      defaults.playbook_dir PLAYBOOK_DIR string noted -
       defaults.playbook_vars_root PLAYBOOK_VARS_ROOT string fixed top
-      defaults.precedence PRECEDENCE string fixed -
+      defaults.precedence PRECEDENCE string fixed all_inventory\\W+groups_inventory\\W+all_plugins_inventory\\W+all_plugins_play\\W+groups_plugins_inventory\\W+groups_plugins_play
       defaults.private_role_vars PRIVATE_ROLE_VARS boolean own private_role_vars
       defaults.vars_plugins VARS_PLUGINS search_path own plugins/vars
       defaults.vars_plugins_enabled VARS_ENABLED string fixed (.*\\.)?host_group_vars
       defaults.vault_id_match VAULT_ID_MATCH boolean noted false
-      defaults.yaml_valid_extensions YAML_FILENAME_EXT string fixed -
+      defaults.yaml_valid_extensions YAML_FILENAME_EXT string fixed \\.yml\\W+yaml\\W+json
       inventory.ignore_extensions,defaults.inventory_ignore_extensions INVENTORY_IGNORE strings own ignore_extensions
       inventory.ignore_patterns,defaults.inventory_ignore_patterns INVENTORY_IGNORE_REGEX strings own ignore_patterns
       privilege_escalation.become_allow_same_user BECOME_ALLOW_SAME_USER boolean fixed false

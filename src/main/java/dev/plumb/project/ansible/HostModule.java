@@ -36,7 +36,7 @@ final class HostModule extends PluginModule {
   @Override
   Command command(Spec spec, boolean check) {
     String python = spec.ansiblePythonInterpreter().orElse(defaultPython);
-    String found = spec.followsAnsible() ? "auto" : "python3";
-    return program.command(spec.passed(), python.startsWith("auto") ? found : python, check);
+
+    return program.command(spec.passed(), python.startsWith("auto") ? "auto" : python, check);
   }
 }

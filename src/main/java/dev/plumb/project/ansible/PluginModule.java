@@ -49,14 +49,14 @@ abstract class PluginModule implements OpaqueModule<PluginModule.Spec, PluginMod
       @Arg(doc = "The Python on the host.", example = "/usr/bin/python3", orVariable = true)
           Optional<String> ansiblePythonInterpreter,
       @Canonical.Omitted Language language) {
-    boolean followsAnsible() {
-      return AnsibleRule.PLUGIN_MODULE_CALLS.appliesTo(language);
-    }
 
     /** In FreeMarker, an omitted argument is null. */
     Map<String, Value> passed() {
       Map<String, Value> given = new LinkedHashMap<>(arguments.map());
-      given.values().removeIf(value -> value instanceof Value.Null && !followsAnsible());
+      given
+          .values()
+          .removeIf(value ->
+              value instanceof Value.Null && !AnsibleRule.PLUGIN_MODULE_CALLS.appliesTo(language));
       return given;
     }
   }

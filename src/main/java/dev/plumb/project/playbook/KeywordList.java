@@ -16,6 +16,8 @@ final class KeywordList {
       [play]
       hosts | The hosts of the play: a pattern of hosts and groups (a:b, a:&b, a:!b, globs, ~regex, group[0:2]). | etcd:!node3
       gather_facts | Whether to allow facts. They are gathered only when one is used. | false
+      fact_path | The directory of the host's local facts (default: /etc/ansible/facts.d). | /opt/facts.d
+      validate_argspec | Whether to validate the play's variables against its entry in argument_specs of PLAYBOOK.meta.yml; or the name of another entry. | false
       vars_files | Variables files, relative to the playbook's directory; later files override earlier ones. | [vars/ports.yml]
       vars_prompt | Variables to prompt for before the run; -e sets them without a prompt. | [{name: release, prompt: Which release}]
       roles | Roles to run before the play's own tasks. | [etcd]
@@ -75,7 +77,7 @@ final class KeywordList {
       local_action | Same as action, delegated to localhost. | {module: command, cmd: uptime}
       args | Further arguments for a command line. | {chdir: /srv}
       register | The variable that stores the result. | answer
-      async | The timeout of each command, in seconds. The command survives a lost connection. With poll: 0, it continues after the task, and in Ansible content gets five to nine seconds more. | 600
+      async | The timeout of each command, in seconds. The command survives a lost connection. With poll: 0, it continues after the task, and gets five to nine seconds more. | 600
       poll | With async: 0 starts the command and continues with the next task; the module async_status reads the result. Other numbers are ignored. | 0
       changed_when | Conditions that must all be true for the task to count as changed. | answer.rc == 1
       failed_when | Conditions that must all be true for the task to count as failed. | answer.rc > 1

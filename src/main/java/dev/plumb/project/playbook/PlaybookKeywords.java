@@ -75,7 +75,7 @@ public final class PlaybookKeywords {
 
     words.put("when", new Remedy.Decide("Set it on the tasks, roles or imports."));
     words.put("debugger", new Remedy.Remove("plumb has no interactive debugger."));
-    List.of("fact_path", "allow_duplicates", "public", "first_available_file")
+    List.of("allow_duplicates", "public", "first_available_file")
         .forEach(each -> words.put(each, new Remedy.Decide("")));
     return words;
   }

@@ -208,6 +208,7 @@ public final class TestReport {
         Collections.frequency(all, Status.REFUSED),
         all.contains(Status.UNREACHABLE),
         all.contains(Status.LOCKED),
+        0,
         0);
   }
 }

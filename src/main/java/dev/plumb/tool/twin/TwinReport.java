@@ -255,6 +255,7 @@ public final class TwinReport {
         0,
         all.contains(Status.UNREACHABLE),
         all.contains(Status.LOCKED),
+        0,
         0);
   }
 }

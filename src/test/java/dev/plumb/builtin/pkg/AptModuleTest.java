@@ -163,6 +163,15 @@ class AptModuleTest {
     }
 
     @Test
+    void reportsNoChangeIfOnlyTheListsWereOld() {
+      var spec = apt.read("{name: etcd, cache_valid_time: 3600}");
+      AptState fresh = aged(V1, Duration.ZERO);
+
+      assertThat(new AptModule().result(spec, aged(V1, Duration.ofHours(3)), fresh, List.of())).containsEntry("changed", Value.bool(false));
+      assertThat(new AptModule().result(spec, aged(ABSENT, Duration.ofHours(3)), fresh, List.of())).doesNotContainKey("changed");
+    }
+
+    @Test
     void acceptsListsThatAgedDuringALongInstallation() {
       var spec = apt.read("{name: etcd, update_cache: true, cache_valid_time: 1}");
       assertThat(new AptModule().recheck(spec, aged(V1, Duration.ofSeconds(30))))
@@ -483,13 +492,22 @@ class AptModuleTest {
     }
 
     @Test
+    void asksForMissingListsUnlessTheTaskInstallsAFile() {
+      assertThat(apt.read("name: etcd").fetchesMissingLists()).isTrue();
+      assertThat(apt.read("{name: etcd, update_cache: false}").fetchesMissingLists()).isFalse();
+      assertThat(apt.read("deb: /tmp/etcd.deb").fetchesMissingLists()).isFalse();
+    }
+
+    @Test
     void detectsMissingDpkg() {
       assertThat(
               new AptModule()
                   .probe(apt.read("name: etcd"))
                   .read(
                       List.of(
-                          Exec.Exited.of(127, "", "sh: dpkg-query: not found"), NOT_INTERRUPTED)))
+                          Exec.Exited.of(127, "", "sh: dpkg-query: not found"),
+                          Exec.Exited.of(0, "", ""),
+                          NOT_INTERRUPTED)))
           .isEqualTo(Reading.of(new AptState.NoDpkg()));
     }
   }
@@ -584,7 +602,7 @@ class AptModuleTest {
     void readsWhatAptGetWouldDo() {
       assertThat(
               apt.module()
-                  .probe(apt.read("upgrade: full"))
+                  .probe(apt.read("{upgrade: full, update_cache: false}"))
                   .read(
                       List.of(
                           Exec.Exited.of(

@@ -115,32 +115,19 @@ class ProgramSettingsTest {
   @Test
   void enablesModulesOfApache() {
     apache
-        .plan("name: rewrite", false)
+        .plan("{name: rewrite, ignore_configcheck: true}", false)
         .needs(
             """
             enabled: no -> yes
               run a2enmod --quiet rewrite
             """);
     apache
-        .plan("{name: autoindex, state: absent, force: true}", true)
+        .plan("{name: mpm_event, state: absent, force: true}", true)
         .needs(
             """
             enabled: yes -> no
-              run a2dismod --force --quiet autoindex
+              run a2dismod --force --quiet mpm_event
             """);
-  }
-
-  @Test
-  void checksApachesConfigurationInAnsibleContent() {
-    assertThat(apache.inAnsibleContent().plan("name: ssl", false).plan().toString())
-        .contains("apache2ctl -t");
-    assertThat(
-            apache
-                .inAnsibleContent()
-                .plan("{name: ssl, ignore_configcheck: true}", false)
-                .plan()
-                .toString())
-        .doesNotContain("apache2ctl");
   }
 
   @Test

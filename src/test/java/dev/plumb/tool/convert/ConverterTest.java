@@ -508,7 +508,7 @@ class ConverterTest {
             - debug: {msg: a}
               connection: local
             - debug: {msg: a}
-              fact_path: /a
+              first_available_file: /a
         """);
 
     Converter converter = convert();
@@ -522,10 +522,10 @@ class ConverterTest {
               tasks:
                 - debug: {msg: a}
                   connection: local
-                # needs you: plumb does not support "fact_path".
+                # needs you: plumb does not support "first_available_file".
                 # - debug: {msg: a}
-                #   fact_path: /a
-                - fail: {msg: "Not translated by plumb convert: plumb does not support fact_path."}
+                #   first_available_file: /a
+                - fail: {msg: "Not translated by plumb convert: plumb does not support first_available_file."}
                   ignore_errors: false
             """);
     assertThat(converter.findings())

@@ -168,7 +168,8 @@ record GetUrlSpec(
   Command request(String address, Command script) {
     return download()
         .of(address)
-        .applyTo(script, AnsibleRule.URI_NEGOTIATES_LOGIN.appliesTo(language) && !forceBasicAuth)
+        .applyTo(
+            script, AnsibleRule.DOWNLOAD_NEGOTIATES_LOGIN.appliesTo(language) && !forceBasicAuth)
         .withEnvironment(firstSource.environment(dest.path()))
         .withEnvironment(
             Map.of(

@@ -439,8 +439,8 @@ final class ImportReader {
   }
 
   /**
-   * Resolves a file beside the importing one (variables of Ansible content in the role first), else
-   * in the role, else beside the playbook: in the folder of its kind first.
+   * Resolves a file beside the importing one (variables in the role first), else in the role, else
+   * beside the playbook: in the folder of its kind first.
    */
   private Path resolve(String name, String kind, InheritedKeywords around) {
     Path folder = Path.of(around.folder());
@@ -448,12 +448,7 @@ final class ImportReader {
     Path role = around.role().map(inner -> Path.of(inner.folder())).orElse(folder);
     Path inRole = role.resolve(kind).resolve(name);
     // A role may have files of tasks and of variables with the same name.
-    boolean roleFirst =
-        kind.equals("vars")
-            && around.role().isPresent()
-            && Files.exists(inRole)
-            && (AnsibleRule.ROLE_VARS_DIRECTORY_FIRST.appliesTo(loading.layout().language(beside))
-                || isTaskFile(beside));
+    boolean roleFirst = kind.equals("vars") && around.role().isPresent();
     Stream<Path> roles =
         SearchPath.roles(
                 around.role().filter(_ -> kind.equals("vars")), loading.layout().language(beside))
@@ -468,15 +463,6 @@ final class ImportReader {
         .filter(Files::exists)
         .findFirst()
         .orElse(beside);
-  }
-
-  private boolean isTaskFile(Path file) {
-    return Files.isRegularFile(file)
-        && loading
-            .attempt(() -> loading.file(file, Place.NONE))
-            .result()
-            .filter(Value.Entries.class::isInstance)
-            .isEmpty();
   }
 
   /**

@@ -99,14 +99,12 @@ final class PlayReader {
         loading.combine(
             loading.tracking(states, () -> varsFiles(fields, context, known, late)),
             around.inherited().vars());
-    if (AnsibleRule.MORE_PLAY_KEYWORDS.appliesTo(fields.language())) {
-      tasks.addAll(0, new ArgumentSpecs(loading).ofPlay(fields, file, inner));
-    }
+    tasks.addAll(0, new ArgumentSpecs(loading).ofPlay(fields, file, inner));
     tasks.addAll(0, lists.read(Value.list(late), "vars_files", inner, handlers));
     Value.Entries vars = loading.combine(fields.vars("vars"), stronger);
     List<Prompt> prompts = prompts(fields, stronger);
     boolean gatherFacts = fields.flag("gather_facts").orElse(true);
-    if (gatherFacts && AnsibleRule.MORE_PLAY_KEYWORDS.appliesTo(fields.language())) {
+    if (gatherFacts) {
       tasks.addAll(0, lists.read(localFacts(fields), FACT_PATH, inner, handlers));
     }
     Rollout rollout = rollout(fields);
@@ -170,24 +168,22 @@ final class PlayReader {
   }
 
   private static Set<String> keywords(Fields play) {
-    if (!AnsibleRule.MORE_PLAY_KEYWORDS.appliesTo(play.language())) {
+    if (!hasSubset(play)) {
       return PlaybookKeywords.PLAY;
     }
     Set<String> all = new TreeSet<>(PlaybookKeywords.PLAY);
-    all.addAll(List.of(FACT_PATH, ArgumentSpecs.PLAY_KEYWORD));
-    if (hasSubset(play)) {
-      all.add(SUBSET);
-    }
+    all.add(SUBSET);
     return all;
   }
 
   /** Returns whether the play may exclude local facts, which gathering on first use would run. */
   private static boolean hasSubset(Fields play) {
-    return AnsibleRule.SUBSET_EXCLUDES_LOCAL_FACTS.appliesTo(play.language())
-        && play.entries()
-            .get(SUBSET)
-            .filter(subset -> subset.toString().matches("(?s).*(!local|!min|[{]{2}).*"))
-            .isPresent();
+    return play.entries()
+        .get(SUBSET)
+        .map(Value::toString)
+        .filter(
+            text -> text.matches("(?s).*!(local|min).*") || play.language().hasInterpolation(text))
+        .isPresent();
   }
 
   /** Returns the task that gathers facts with the play's own choice of local facts, if any. */

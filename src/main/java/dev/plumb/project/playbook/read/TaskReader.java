@@ -147,8 +147,7 @@ final class TaskReader {
               listen,
               declaredReadOnly,
               Optional.empty());
-      if (AnsibleRule.CHANGE_UPDATES_FACTS.appliesTo(task.language())
-          && ChangesFacts.isTrueOf(module, loading.modules())) {
+      if (ChangesFacts.isTrueOf(module, loading.modules())) {
         task = task.with(TaskFlag.CHANGES_FACTS);
       }
       return MayEndPlay.isTrueOf(module, args, loading.modules())

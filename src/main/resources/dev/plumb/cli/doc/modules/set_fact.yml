@@ -1,7 +1,7 @@
 returns:
   ansible_facts: The variables.
-differences:
-  - "`cacheable` has an effect only in Ansible content."
+notes:
+  - Outside Ansible content, the string `true` or `false` from a template, from `-e` or from `NAME=VALUE` becomes a boolean, because `<#if>` yields only strings. `"true"` in quotes stays a string.
 examples: |
   - name: use a variable in later tasks
     set_fact:

@@ -1,7 +1,7 @@
 returns:
   cmd, rc, msg, stdout_lines: "With remote_src: the command line of rsync, its status, and its lines of changes."
 differences:
-  - Files of the control machine travel over plumb's own connection. Their owners and times are not copied, of which a task that asks for them warns, and neither are devices, pipes and sockets. `recursive`, `links` and `perms` apply to them only in Ansible content.
+  - Files of the control machine travel over plumb's own connection. Their owners and times are not copied, of which a task that asks for them warns, and neither are devices, pipes and sockets.
   - "For these files, `--filter` and the files `.rsync-filter` can have the rules `exclude`, `include`, `hide`, `show`, `protect` and `risk` or their short forms, without modifiers. Any other rule or option is an error before the first change. Ansible content with plugins then runs Ansible's module, which needs rsync on both machines and makes its own SSH connection."
   - "The file of `--exclude-from` is next to the playbook or in the role's files. `--chown` and `--chmod` also apply to the `dest` of `DIRECTORY/`."
   - "A directory gets the mode of its source, with all rights for its owner; outside Ansible content only if it is new, and within the umask 022. An existing directory keeps its mode if its source has 0755, or if it is the `dest` of `DIRECTORY/`; Ansible content then gets a warning when the task copies something. With a fleet, another mode than 0755 needs a relayed run."
