@@ -176,7 +176,7 @@ public final class EngineRun {
   /** A check goes on, so that it shows how much of a foreign project plumb can run. */
   private void refuseCertainFailures(List<Diagnostic> early) {
     if (!context.mode().check()) {
-      CertainFailures.refuse(early);
+      CertainFailures.refuse(context.preparer().skippedRules().remaining(early, Place.NONE));
     }
   }
 

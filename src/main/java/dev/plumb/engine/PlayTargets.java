@@ -20,7 +20,6 @@ import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.InventoryChanges;
 import dev.plumb.engine.vars.Moment;
 import dev.plumb.engine.vars.RunVars;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Templates;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.inventory.Inventory;
@@ -325,9 +324,8 @@ public final class PlayTargets {
     }
     // A list that an expression leaves empty is no typing mistake, as long as other plays have
     // hosts.
-    if (!(play.hosts() instanceof Value.Text)
-        || AnsibleRule.EMPTY_HOST_LIST_IS_REPORTED.appliesTo(play.place().language())
-        || hosts.all().isEmpty()) {
+    if (!(play.hosts() instanceof Value.Text) || hosts.all().isEmpty()) {
+
       unmatched.accept(Inventory.withoutHosts("", play.hosts().place()));
     }
     return List.of();

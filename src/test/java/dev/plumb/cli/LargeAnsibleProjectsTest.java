@@ -229,6 +229,20 @@ class LargeAnsibleProjectsTest {
   }
 
   @Test
+  void startsAnApplyWhoseCertainFailureIsMeant() {
+    assertThat(run(3, "- debug: {msg: first task}\n- win_ping: # noqa: certain-failure\n"))
+        .contains("Play \"");
+  }
+
+  @Test
+  void refusesAnApplyWithoutThePlaybooksVarsPlugins() {
+    project.write("vars_plugins/secrets.py", "");
+
+    assertThat(run(5, "- ping:"))
+        .contains("Error: Variables of Ansible not read", "--ansible-plugins");
+  }
+
+  @Test
   void appliesAPlayThatAnIncludeEndsBeforeAnUnknownModule() {
     project.write("end.yml", "- meta: end_host\n");
 
@@ -253,7 +267,7 @@ class LargeAnsibleProjectsTest {
   @Test
   void keepsAVariableBesideAFactIfFactsAreNotInjected() {
     project.write("ansible.cfg", "[defaults]\ninject_facts_as_vars = no\n");
- project.write("group_vars/all.yml", "packages: own\n");
+    project.write("group_vars/all.yml", "packages: own\n");
 
     String output =
         run(
@@ -343,12 +357,10 @@ class LargeAnsibleProjectsTest {
 
   @Test
   void namesVarsPluginsThatDoNotRun() {
-    project.write("vars_plugins/a.py", "");
     project.write("roles/a/vars_plugins/a.py", "");
     project.write("roles/a/tasks/main.yml", "[]");
 
-    assertThat(run(0, "- import_role: {name: a}"))
-        .contains("from vars_plugins", "roles/a/vars_plugins");
+    assertThat(run(0, "- import_role: {name: a}")).contains("roles/a/vars_plugins");
 
     project.write("sub/vars_plugins/a.py", "");
     project.write("sub/p.yml", "- {hosts: all, tasks: []}");

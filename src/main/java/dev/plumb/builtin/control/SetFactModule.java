@@ -1,6 +1,5 @@
 package dev.plumb.builtin.control;
 
-import dev.plumb.diagnostic.Place;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
@@ -13,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Sets variables of the host. */
 public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
@@ -50,13 +48,8 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
     }
 
     private static boolean isQuoted(Value.Text text) {
-      Place place = text.place();
-      List<String> lines = place.source().lines();
-      return place.known()
-          && place.line() <= lines.size()
-          && Stream.of("\"", "'")
-              .anyMatch(quote ->
-                  lines.get(place.line() - 1).startsWith(quote + text + quote, place.column() - 1));
+      String written = text.place().restOfLine();
+      return written.startsWith("\"" + text + "\"") || written.startsWith("'" + text + "'");
     }
 
     private static boolean staysAsGiven(Value.Entries facts) {

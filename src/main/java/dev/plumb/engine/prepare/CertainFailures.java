@@ -38,15 +38,17 @@ public final class CertainFailures {
   }
 
   /**
-   * Refuses an apply that would fail after its first changes.
+   * Refuses an apply that would fail after its first changes, or lack the variables of a plugin.
    *
-   * @throws BadInputException with the certain failures among the problems
+   * @throws BadInputException with those among the problems
    */
   public static void refuse(List<Diagnostic> problems) {
     Diagnostics errors = new Diagnostics();
     problems.stream()
         .filter(each ->
-            ProblemKind.CERTAIN_FAILURE.matches(each) && !each.detail().endsWith(AFTER_INCLUDE))
+            ProblemKind.IGNORED_VARIABLES.matches(each)
+                || (ProblemKind.CERTAIN_FAILURE.matches(each)
+                    && !each.detail().endsWith(AFTER_INCLUDE)))
         .forEach(each ->
             errors.add(
                 Diagnostic.error(each.summary(), each.place(), each.detail())

@@ -3,6 +3,7 @@ package dev.plumb.engine.prepare;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.HostDependence;
@@ -234,6 +235,10 @@ public final class Preparer {
 
   public ProbeOptions probes() {
     return probes;
+  }
+
+  public SkippedRules skippedRules() {
+    return templates.skipped();
   }
 
   public RunInputs inputs() {

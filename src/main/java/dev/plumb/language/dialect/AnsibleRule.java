@@ -11,9 +11,6 @@ public enum AnsibleRule {
   MISTAKES_ARE_OBEYED(
       "a value that YAML misreads, a file of sops, conflict markers in a copied directory, a block of `blockinfile` without its end",
       "give Ansible's result instead of [an error](lint.md)"),
-  EMPTY_HOST_LIST_IS_REPORTED(
-      "`hosts` with an expression that gives an empty list",
-      "is a warning even if other plays have hosts"),
   ERRORS_WHEN_REACHED(
       "an error in a task, a variable or an included file",
       "fails only the hosts that reach it, and is a warning before the run. An apply does not start if a host is [certain to reach](lint.md#certain-failure) what plumb lacks"),
@@ -164,7 +161,7 @@ public enum AnsibleRule {
       "return `diff` in diff mode, with Ansible's keys except `path_content`"),
 
   // Modules
-  
+
   INVENTORY_ADDITION_IS_CHANGE(
       "`add_host`, `group_by`", "report an addition as a change, except in a check"),
   APT_PREFERS_REAL_PACKAGE(

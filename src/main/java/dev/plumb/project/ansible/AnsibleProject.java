@@ -273,7 +273,11 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
         .filter(directory -> language(directory) == Language.JINJA2)
         .map(directory ->
             Diagnostic.warning(
-                ProblemKind.IGNORED_VARIABLES.summary(),
+                // A role of others can have a plugin that the project does not enable.
+                (origin == FolderUse.ROLE
+                        ? ProblemKind.PLUGINS_NOT_RUN
+                        : ProblemKind.IGNORED_VARIABLES)
+                    .summary(),
                 Place.NONE,
                 "plumb takes no variables from %s for %s, so results may differ from Ansible's. %s"
                     .formatted(

@@ -53,6 +53,7 @@ class TaskProcessesTest {
   }
 
   @Test
+  @Tag("long")
   void killsJobsThatIgnoreTheirLimit() throws IOException {
     apply(
         """
@@ -60,9 +61,10 @@ class TaskProcessesTest {
           gather_facts: false
           environment: {XDG_STATE_HOME: DIR}
           tasks:
-            - {name: job, shell: "trap '' TERM; sleep 9; touch DIR/job", async: 1, poll: 0}
-            - {name: child, shell: "(trap '' TERM; sleep 9; touch DIR/child); true", async: 1, poll: 0}
-            - {name: wait, shell: sleep 10; touch DIR/end}
+            - {name: job, shell: "trap '' TERM; sleep 18; touch DIR/job", async: 1, poll: 0}
+            - {name: child, shell: "(trap '' TERM; sleep 18; touch DIR/child); true", async: 1, poll: 0}
+            - {name: delayed, shell: sleep 3; touch DIR/end, async: 1, poll: 0}
+            - {name: wait, command: sleep 19}
         """);
 
     assertThat(folder.resolve("end")).exists();
