@@ -9,7 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A playbook that does not mean what it says stops before any change, unless a comment means it. */
+/**
+ * A playbook that does not mean what it says stops before any change, unless a comment means it.
+ */
 class UnmeantPlaybooksTest {
   private static final String CONFLICT = "<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> other\n";
 
@@ -40,6 +42,8 @@ class UnmeantPlaybooksTest {
     project.write("templates/merge.ftl", CONFLICT);
     project.write("templates/whole.ftl", "<#include 'merge.ftl'>");
     project.write("templates/square.ftl", "[#ftl square_brackets]\nlisten ${port};\n");
+    project.write("files/windows.sh", "#!/bin/sh\r\necho\r\n");
+    project.write("files/windows.bat", "@echo off\r\n");
     project.write("files/tree/a/b/c.conf", CONFLICT);
     project.write("files/large.sql", CONFLICT + "select 1;\n".repeat(20_000));
   }
@@ -79,6 +83,12 @@ class UnmeantPlaybooksTest {
           misread-value     ¦ "on"        ¦ command: env¶environment: {CACHE: on}
           misread-value     ¦ as a tag    ¦ shell: ! test -d /
           misread-value     ¦ as an anchor ¦ debug:¶  msg: &Xy12 abc
+          misread-value     ¦ gets > as   ¦ command: echo ${port} > ${top}/a
+          misread-value     ¦ gets | as   ¦ command: {cmd: 'echo a | wc'}
+          misread-value     ¦ a comment   ¦ debug:¶  msg: channel = #ops
+          misread-value     ¦ joins       ¦ copy:¶  dest: ${top}/a¶  content: >¶    HOST=db¶    PORT=1
+          misread-value     ¦ no keyword  ¦ set_fact:¶  workers: 16¶  when: wipe
+          misread-value     ¦ with LF     ¦ copy: {src: windows.sh, dest: '${top}/a'}
           typographic-quotes ¦ do not quote ¦ debug:¶  msg: “Welcome”
           mixed-operands    ¦ bool(VALUE) ¦ debug: {msg: '${ternary(given, "remove", "keep")}'}
           mixed-operands    ¦ another type ¦ debug: {msg: '${blocked?seq_contains(number)?c}'}
@@ -138,6 +148,26 @@ class UnmeantPlaybooksTest {
     project.write("more.yml", "- shell: ! test -d /\n");
 
     assertRefused(apply("include_tasks: more.yml"), "as a tag");
+  }
+
+  @Test
+  void refusesVariablesThatAMisspeltFileNameHides() {
+    String hosts = project.write("hosts.ini", "[webservers]\nlocalhost\n");
+    project.write("group_vars/databases.yml", "port: 1\n");
+    project.write("group_vars/webserver.yml", "port: 2\n");
+    assertRefused(apply("ping:", "-i", hosts), "Rename it to webservers.yml");
+
+    project.write("group_vars/webservers.yml", "");
+    assertThat(apply("ping:", "-i", hosts)).as(project::output).isZero();
+  }
+
+  @Test
+  void refusesAGroupThatIsListedAsAHost() {
+    String hosts = project.write("hosts.ini", "[production]\nweb\n[web]\nlocalhost\n");
+    assertRefused(apply("ping:", "-i", hosts), "[production:children]");
+
+    project.write("hosts.ini", "[production]\nweb\n[web]\nweb\n");
+    assertThat(apply("ping:", "-i", hosts)).as(project::output).isZero();
   }
 
   @Test
@@ -205,6 +235,12 @@ class UnmeantPlaybooksTest {
         "file: {path: '${top}/sites/${empty}', state: absent}¶when: empty != ''",
         "file: {path: '${top}/old<#if empty != \"\">/${empty}</#if>', state: absent}",
         "lineinfile: {path: '${top}/ports', regexp: '^${empty}shop', state: absent}",
+        "command: echo 'a > b' \"|\" a|b ${port gt 1}",
+        "command: expr 2 > 1",
+        "debug:¶  msg: a = b #was c",
+        "copy:¶  dest: ${top}/a¶  content: >¶    quiet=1¶    splash=0",
+        "set_fact: {job: {when: daily}, tags: [a]}",
+        "copy: {src: windows.bat, dest: '${top}/a'}",
         "shell: ls ${top}/sites/${empty}; rm -rf ${empty} ${top}/old",
         "file: {path: '${top}/a', state: touch, mode: '${mode}'}¶vars: {mode: 0640}",
         "copy: {dest: '${top}/a', content: a, force: no}¶when: '!root_login'"

@@ -1,17 +1,17 @@
 package dev.plumb.engine.files;
-import dev.plumb.language.dialect.AnsibleRule;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.ConflictMarkers;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.diagnostic.TextDecoder;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.SearchPath;
 import dev.plumb.project.playbook.Task;
@@ -69,6 +69,7 @@ public final class LocalFiles {
   /** The unresolved merges in each file or directory that was read. */
   private final Map<Path, List<Diagnostic>> conflicts = new ConcurrentHashMap<>();
 
+  private final Set<Path> crlfScripts = ConcurrentHashMap.newKeySet();
   private final SkippedRules skipped;
 
   /** What earlier tasks of a check would write. */
@@ -163,11 +164,23 @@ public final class LocalFiles {
     if (!Files.isDirectory(path)) {
       Content content =
           decrypts ? file(name, task, play, place) : merged(storedFile(path, place), path, task);
+      if (!AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language())
+          && crlfScripts.contains(path)) {
+        skipped.refuse(
+            List.of(
+                LintRule.MISREAD_VALUE.mistake(
+                    place,
+                    path
+                        + " is a script with CRLF line endings, which no host can start. Save it with LF, or deliver it with the module \"template\".")),
+            task.location().place());
+      }
       return FileSource.upload(name, content, mode(path, place));
     }
     FileSource tree = tree(name, path, place, decrypts);
- // A playbook for Ansible can rely on the delivery of a foreign tree, with its test data.
- return AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language()) ? tree : merged(tree, path, task);
+    // A playbook for Ansible can rely on the delivery of a foreign tree, with its test data.
+    return AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language())
+        ? tree
+        : merged(tree, path, task);
   }
 
   /** Returns what was read from a path, unless it has a conflict that the task does not mean. */
@@ -410,7 +423,9 @@ public final class LocalFiles {
                 throw unreadable(found, e, place);
               }
             });
-    return AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language()) ? read : merged(read, path, task);
+    return AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language())
+        ? read
+        : merged(read, path, task);
   }
 
   /**
@@ -495,6 +510,13 @@ public final class LocalFiles {
   private Optional<Content.Inline> decrypted(Path path, Place place) {
     try {
       byte[] beginning = InputFile.beginning(path);
+      if (beginning.length > 0
+          && beginning[0] == '#'
+          && Bytes.of(beginning).utf8().matches("(?s)#![^\n]*\r\n.*")) {
+        crlfScripts.add(path);
+      } else {
+        crlfScripts.remove(path);
+      }
       if (Ciphertext.isVault(beginning)) {
         String text = decrypt(InputFile.text(path), path, place);
         conflicts.put(path, ConflictMarkers.in(path.toString(), text));
@@ -503,7 +525,8 @@ public final class LocalFiles {
       Optional<String> problem = Ciphertext.ofOtherProgram(Bytes.of(beginning).utf8() + end(path));
       // A playbook for Ansible can deliver a file of sops to a host that has the key.
       if (problem.isPresent()
-          && (Ciphertext.isGitCrypt(beginning) || !AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(place.language()))) {
+          && (Ciphertext.isGitCrypt(beginning)
+              || !AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(place.language()))) {
         throw new BadInputException(
             "Encrypted file",
             place,

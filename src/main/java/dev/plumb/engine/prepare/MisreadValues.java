@@ -1,11 +1,10 @@
 package dev.plumb.engine.prepare;
-import dev.plumb.language.dialect.AnsibleRule;
 
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SkippedRules;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.MisreadArguments;
 import dev.plumb.project.playbook.Play;
@@ -70,8 +69,25 @@ public final class MisreadValues {
     if (!task.has(ModuleTrait.TAKES_EXPRESSIONS)) {
       check(task.args());
     }
-    if (task.args() instanceof Value.Entries args) {
-      found.addAll(MisreadArguments.in(args, task.has(ModuleTrait.RENDERS_TEMPLATE)));
+    found.addAll(
+        MisreadArguments.in(task.module(), task.args(), task.has(ModuleTrait.RENDERS_TEMPLATE)));
+    if (task.has(ModuleTrait.SETS_VARIABLES) && task.args() instanceof Value.Entries variables) {
+      checkKeywords(variables);
+    }
+    checkKeywords(task.inherited().vars());
+  }
+
+  /** Keywords such as name or tags are usual names of variables. */
+  private void checkKeywords(Value.Entries variables) {
+    for (String name :
+        List.of("when", "loop", "with_items", "register", "run_once", "delegate_to", "no_log")) {
+      if (variables.map().containsKey(name)) {
+        found.add(
+            LintRule.MISREAD_VALUE.mistake(
+                variables.keyPlace(name),
+                "At this indentation, \"%s\" is a variable, and no keyword of the task. Move it to the left."
+                    .formatted(name)));
+      }
     }
   }
 
@@ -82,7 +98,10 @@ public final class MisreadValues {
   }
 
   private void checkScalar(Value value) {
-    String rest = AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(value.place().language()) ? "" : value.place().restOfLine();
+    String rest =
+        AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(value.place().language())
+            ? ""
+            : value.place().restOfLine();
     if (rest.isEmpty()) {
       return;
     }
@@ -128,7 +147,12 @@ public final class MisreadValues {
     } else if (rest.indexOf('#') >= 0 && !rest.startsWith("\"") && !rest.startsWith("'")) {
       String after = rest.substring(Math.min(place.length(), rest.length()));
       String comment = "The \"#\" begins a comment, so the rest of the line is dropped.";
-      if (value instanceof Value.Null
+      if (value instanceof Value.Text text
+          && text.text().matches(".*[=:]")
+          && after.matches(" #[^\\s#].*")) {
+        // The value ends where its own value would begin.
+        refuse(place, comment);
+      } else if (value instanceof Value.Null
           ? place.length() == 0 && after.matches("\\s*#[^\\s#]+\\s*")
           : value instanceof Value.Text && after.matches(" #\\d.*")) {
         // It can be a comment indeed.

@@ -1,23 +1,32 @@
 package dev.plumb.module.internal;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.FreeMarkerSyntax;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.LintRule;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
-/** Finds code in the arguments of a task that its module would write as text. */
+/** Finds arguments of a task that its module would take in another way than they appear. */
 public final class MisreadArguments {
   private final List<Diagnostic> found = new ArrayList<>();
 
   private MisreadArguments() {}
 
-  /** Returns the findings in arguments that are not rendered. */
-  public static List<Diagnostic> in(Value.Entries args, boolean rendersTemplate) {
+  /** Returns the findings in the arguments of a module, which are not rendered. */
+  public static List<Diagnostic> in(String module, Value written, boolean rendersTemplate) {
     MisreadArguments all = new MisreadArguments();
+    Value.Entries args =
+        written instanceof Value.Entries given ? given : Value.object("cmd", written);
+    if (module.equals("command") || module.endsWith(".builtin.command")) {
+      args.get("cmd").ifPresent(all::checkOperators);
+    }
+    args.get("content").or(() -> args.get("block")).ifPresent(all::checkFolded);
     if (args.map().get("regexp") instanceof Value.Text regexp) {
       all.checkReferences(
           args,
@@ -28,6 +37,47 @@ public final class MisreadArguments {
       all.checkCopiedTemplate(args);
     }
     return all.found;
+  }
+
+  /** ssh passes such words to a shell, and the others compare with them. */
+  private void checkOperators(Value line) {
+    String text = line.toString().strip();
+    if (text.chars().noneMatch(c -> "<>|&".indexOf(c) >= 0)
+        || text.contains("<#")
+        || text.contains(FreeMarkerSyntax.MARKER)
+        || text.matches("(?s)(.*[\\s/])?(ssh|expr|test|\\[)\\s.*")) {
+      return;
+    }
+    Stream.of(text.replaceAll("\\$\\{[^}]*}|'[^']*'|\"[^\"]*\"|\\\\.", "x").split("\\s+"))
+        .filter(word -> word.matches("\\|\\|?|&&|<|[12]?>>?(&[12]|/\\S+)?"))
+        .findFirst()
+        .ifPresent(word ->
+            found.add(
+                LintRule.MISREAD_VALUE.mistake(
+                    line.place(),
+                    "No shell runs this line, so the program gets %s as an argument. Use the module \"shell\", or put the argument in quotes."
+                        .formatted(word))));
+  }
+
+  /** One long line can be wrapped anywhere, but not only before variables or after a heading. */
+  private void checkFolded(Value content) {
+    Place place = content.place();
+    List<String> lines = place.source().lines();
+    if (place.line() < 2
+        || place.line() >= lines.size()
+        || !lines.get(place.line() - 2).matches(".*: +>[-+]? *")) {
+      return;
+    }
+    String first = lines.get(place.line() - 1).strip();
+    String second = lines.get(place.line()).strip();
+    String assignment = "(export )?[A-Z_][A-Z0-9_]*=\\S*|[\\w.]+ = \\S+";
+    if (content.toString().startsWith(first + " " + second)
+        && (first.matches("#!.*|\\[\\w+]")
+            || (first.matches(assignment) && second.matches(assignment)))) {
+      found.add(
+          LintRule.MISREAD_VALUE.mistake(
+              place, "After \">\", YAML joins these lines into one. To keep them, write \"|\"."));
+    }
   }
 
   /** A template that keeps its ending on the host is meant for a program there. */

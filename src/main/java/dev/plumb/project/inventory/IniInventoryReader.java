@@ -2,9 +2,11 @@ package dev.plumb.project.inventory;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.PastedSpaces;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import dev.plumb.yaml.Decryption;
 import java.util.ArrayDeque;
@@ -47,6 +49,9 @@ final class IniInventoryReader {
   private final Decryption decryption;
   private final Map<String, ForwardReference> forwardReferences = new LinkedHashMap<>();
 
+  /** The lines that have only a name, with their sections. */
+  private final Map<Place, String> bareNames = new LinkedHashMap<>();
+
   IniInventoryReader(
       GroupTree tree,
       YamlInventoryReader hosts,
@@ -85,7 +90,12 @@ final class IniInventoryReader {
         kind = "";
       } else {
         switch (kind) {
-          case "hosts" -> hosts(tree.group(group), line, place);
+          case "hosts" -> {
+            hosts(tree.group(group), line, place);
+            if (line.matches("[A-Za-z_]\\w*") && source.language() != Language.JINJA2) {
+              bareNames.put(place, group);
+            }
+          }
           case "children" -> child(tree.group(group), line, place);
           case "vars" -> variable(tree.group(group), line, place);
           default -> {} // in a section that was reported as invalid
@@ -93,6 +103,22 @@ final class IniInventoryReader {
       }
     }
     forwardReferences.forEach(this::reportUndeclared);
+    bareNames.forEach(this::refuseGroupAsHost);
+  }
+
+  /** A host can be named after its own group, but hardly after one that it is not in. */
+  private void refuseGroupAsHost(Place place, String section) {
+    String name = place.restOfLine().strip();
+    if (tree.names().contains(name)
+        && !name.equals(section)
+        && tree.host(new HostName(name)).isEmpty()
+        && !tree.members(name).contains(new HostName(name))) {
+      problems.addError(
+          "Group is listed as a host",
+          place,
+          "\"%s\" is a group. If it is a host too, give it an ansible_host. Otherwise list it under:\n    [%s:children]"
+              .formatted(name, section));
+    }
   }
 
   private void section(String group, String kind, Place place) {

@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Reads inventories, with the {@code group_vars} and {@code host_vars} beside them and beside the
@@ -134,13 +136,16 @@ public final class InventoryLoader {
 
     List<PluginLayer> plugins =
         rules.pluginLayers(inventoryFolders, playbookFolders, tree::asValue, decryption);
+    Set<String> hosts = tree.hosts().stream().map(HostName::value).collect(Collectors.toSet());
     List<VarsSource> ofGroups = new ArrayList<>();
     List<VarsSource> ofHosts = new ArrayList<>();
     for (List<Path> beside : List.of(inventoryFolders, playbooksOnly)) {
       List<PluginLayer> own =
           plugins.stream().filter(layer -> beside.contains(layer.folder())).toList();
-      ofGroups.addAll(sources(folders(beside, "group_vars", problems), own, PluginLayer::groups));
-      ofHosts.addAll(sources(folders(beside, "host_vars", problems), own, PluginLayer::hosts));
+      ofGroups.addAll(
+          sources(folders(beside, "group_vars", tree.names(), problems), own, PluginLayer::groups));
+      ofHosts.addAll(
+          sources(folders(beside, "host_vars", hosts, problems), own, PluginLayer::hosts));
     }
     Map<HostName, Map<String, Value>> vars = new LinkedHashMap<>();
     tree.hosts().forEach(host -> vars.put(host, new LinkedHashMap<>()));
@@ -223,10 +228,12 @@ public final class InventoryLoader {
     return vars;
   }
 
-  private List<VarsFolder> folders(List<Path> beside, String name, Diagnostics problems) {
+  private List<VarsFolder> folders(
+      List<Path> beside, String name, Set<String> owners, Diagnostics problems) {
     List<VarsFolder> folders = new ArrayList<>();
     beside.forEach(
         folder -> folders.add(new VarsFolder(folder.resolve(name), decryption, rules, problems)));
+    folders.forEach(folder -> folder.refuseMisspelt(owners));
     return folders;
   }
 

@@ -30,6 +30,9 @@ final class VarsFolder {
 
   private static final List<String> ENDINGS = List.of("", ".yml", ".yaml", ".json");
 
+  /** Limits the search for misspelt names; a folder of several large inventories has more. */
+  private static final int MAX_PAIRS = 20_000;
+
   private final Map<String, Path> entries;
   private final Decryption decryption;
   private final InventoryRules rules;
@@ -41,6 +44,26 @@ final class VarsFolder {
     this.entries = list(folder);
     this.decryption = decryption;
     this.problems = problems;
+  }
+
+  /** Reports each file that no host gets, if its name is near a group or host that has no file. */
+  void refuseMisspelt(Set<String> owners) {
+    Map<String, Path> unread = new TreeMap<>();
+    entries.forEach((name, path) -> unread.put(name.replaceFirst("\\.(ya?ml|json)$", ""), path));
+    List<String> without = owners.stream().filter(name -> unread.remove(name) == null).toList();
+    if ((long) unread.size() * without.size() > MAX_PAIRS) {
+      return;
+    }
+    unread.forEach((name, path) ->
+        Misspelling.of(name, without, false)
+            .filter(_ ->
+                rules.language(path) != Language.JINJA2
+                    && !name.matches("\\..*|.*(~|\\.(bak|orig|old|example|sample|md))"))
+            .ifPresent(meant ->
+                problems.addError(
+                    "Variables not read",
+                    "No host gets %s, because the inventory has no \"%s\". Rename it to %s.yml. If it is for another inventory, add an empty file of that name."
+                        .formatted(path, name, meant))));
   }
 
   /** Returns the variables of a name; empty if there is no file. */
