@@ -107,7 +107,7 @@ public final class TaskRunner {
   private boolean runsOnce(TaskInstance instance) {
     return instance.runsOnce()
         && context.preparer().clusterModule(instance).stream()
-            .allMatch(module -> new HostChoice(module, instance.task()).obeysRunOnce());
+            .noneMatch(module -> new HostChoice(module, instance.task()).needsAllMembers());
   }
 
   /** Runs a task on a host that does not wait for the others. */

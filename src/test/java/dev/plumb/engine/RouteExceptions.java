@@ -46,10 +46,6 @@ public final class RouteExceptions {
               List.of(QUORUM),
               "The module must see each member, or it would take the others for removed. plumb refuses the keyword."),
           new Entry(
-              List.of("run_once"),
-              List.of(INDEPENDENT_HOSTS),
-              "plumb refuses the keyword on several hosts, unless the task has `delegate_to`. Ansible content obeys the keyword, except with `rolling_service` and `docker_daemon`."),
-          new Entry(
               List.of("remote_user"),
               List.of(Route.DELEGATE),
               "plumb uses the delegate's own login. Set `ansible_user` for that host, or use `become_user`."),

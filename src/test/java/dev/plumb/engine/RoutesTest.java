@@ -217,12 +217,7 @@ class RoutesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "QUORUM, delegate_to: c",
-    "QUORUM, connection: local",
-    "QUORUM, run_once: true",
-    "INDEPENDENT_HOSTS, run_once: true"
-  })
+  @CsvSource({"QUORUM, delegate_to: c", "QUORUM, connection: local", "QUORUM, run_once: true"})
   void refusesAKeywordThatItCannotObey(Route route, String keyword) {
     RouteRun run = new RouteRun(route, folder);
 

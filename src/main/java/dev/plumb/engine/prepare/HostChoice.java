@@ -1,7 +1,6 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.internal.IndependentHosts;
@@ -22,15 +21,9 @@ public record HostChoice(PlumbModule<?, ?> module, Task task) {
     return needsAllMembers() || module instanceof RunsDaemon;
   }
 
-  public boolean obeysRunOnce() {
-    return task.inherited().options().delegateTo().isPresent()
-        ? !needsAllMembers()
-        : !keepsHostsTogether() && AnsibleRule.DOCKER_OBJECTS_RUN_ONCE.appliesTo(task.language());
-  }
-
   /** Refuses {@code run_once} on several hosts if the module must reach them all. */
   public void checkRunOnce() {
-    if (task.inherited().options().runOnce() && !obeysRunOnce()) {
+    if (task.inherited().options().runOnce() && needsAllMembers()) {
       throw refusal("\"run_once\"");
     }
   }

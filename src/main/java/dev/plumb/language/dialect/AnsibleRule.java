@@ -72,8 +72,8 @@ public enum AnsibleRule {
       "`item` in the `vars` of a looped include",
       "is the item of the task that uses the variable, if that has a loop too; plumb warns"),
   SKIPPED_ROLE_KEEPS_HANDLER(
-      "the handler of a role that `when` skips",
-      "still replaces an earlier one of that name, so neither runs; plumb warns"),
+      "the handler of a later role",
+      "replaces the notifying role's own of that name, even if `when` skips the later role; plumb warns"),
   HANDLER_ERRORS_AT_RUN_TIME(
       "an unknown handler",
       "fails the task that notifies it, if the task changes something; with `error_on_missing_handler = false`, it is a warning"),
@@ -113,7 +113,7 @@ public enum AnsibleRule {
       "keep the string `true` or `false` that a template yields; `include_vars` accepts any name"),
   PLUGIN_VARIABLES(
       "the variables of one connection or become method",
-      "win over the general ones: `ansible_ssh_user` over `ansible_user`, `ansible_sudo_user` over `ansible_become_user`. Those that plumb cannot follow are errors, not warnings"),
+      "win over the general ones: `ansible_ssh_user` over `ansible_user`, `ansible_sudo_user` over `ansible_become_user`. Different values of both are no error"),
   CONNECTION_ALIASES(
       "`ansible_ssh_user`, `ansible_user`, and the pairs for the host, the port, the password and the key",
       "have the value of the other name in a task, if only that is set"),
@@ -201,9 +201,7 @@ public enum AnsibleRule {
       "`docker_image`", "finds `build.path` on the host, and each host builds the image"),
   CHECK_TRIES_REGISTRY_LOGIN(
       "`docker_login`", "tries a new password in a check, if the host has curl"),
-  DOCKER_OBJECTS_RUN_ONCE(
-      "`run_once` with `docker_image`, `docker_network`, `docker_swarm` and `docker_swarm_service`",
-      "runs the task on one host, also without `delegate_to`"),
+
   SWARM_DOES_NOT_WAIT("`docker_swarm` on one host", "does not wait for the node"),
   SWARM_FOR_EACH_HOST(
       "`docker_swarm` on several hosts, without `role` and `members`",
