@@ -227,22 +227,20 @@ class QuietTerminalTest {
 
   @Test
   void joinsWarningsOfOneKindAndLosesNone() {
-    project.write("block1", "# BEGIN ANSIBLE MANAGED BLOCK\n");
-    project.write("block2", "# BEGIN ANSIBLE MANAGED BLOCK\n");
-    project.write("block3", "# BEGIN ANSIBLE MANAGED BLOCK\n");
+    project.write("source", "text");
     play(
         "app1",
         """
-        - {name: one, blockinfile: {path: DIR/block1, block: x, marker: "# {mark} ANSIBLE MANAGED BLOCK"}}
-        - {name: two, blockinfile: {path: DIR/block2, block: x, marker: "# {mark} ANSIBLE MANAGED BLOCK"}}
-        - {name: three, blockinfile: {path: DIR/block3, block: x, marker: "# {mark} ANSIBLE MANAGED BLOCK"}}
+        - {name: one, synchronize: {src: DIR/source, dest: DIR/copy1, times: true}}
+        - {name: two, synchronize: {src: DIR/source, dest: DIR/copy2, times: true}}
+        - {name: three, synchronize: {src: DIR/source, dest: DIR/copy3, times: true}}
         """);
 
     inPipe("check -v");
-    assertThat(output.lines().filter("Warning: Block has no end"::equals)).as(output).hasSize(3);
+    assertThat(output.lines().filter("Warning: Arguments without effect"::equals)).as(output).hasSize(3);
 
     atTerminal("check");
-    assertThat(output.lines().filter("Warning: Block has no end"::equals)).as(output).hasSize(1);
+    assertThat(output.lines().filter("Warning: Arguments without effect"::equals)).as(output).hasSize(1);
     assertThat(output)
         .containsSubsequence("site.yml:3:", "Also site.yml:4:", "Also site.yml:5:", "Checked in");
   }
