@@ -1,5 +1,4 @@
 package dev.plumb.engine.prepare;
-import dev.plumb.language.dialect.AnsibleRule;
 
 import static dev.plumb.module.internal.Removals.GAP;
 
@@ -7,6 +6,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.FreeMarkerSyntax;
 import dev.plumb.diagnostic.LintRule;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Scope;
 import dev.plumb.language.template.Templates;
 import dev.plumb.module.KeyValueArgs;
@@ -42,14 +42,16 @@ record WidenedRemoval(Task task, int index, Templates templates, Scope scope) {
       return;
     }
     String text = withGaps(written, DEPTH);
-    if (text.contains(GAP) && Removals.isWidened(name, text, AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language()))) {
+    if (text.contains(GAP)
+        && Removals.isWidened(
+            name, text, AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language()))) {
       String detail =
-          "An expression in \"%s\" is empty, so the task would remove more than it names. Set its variable, or skip the task without it:\n    when: VARIABLE != ''";
+          "An expression in \"%s\" is empty, so the task would remove more than it names. Set its variable, or skip the task without it:\n    when: VARIABLE != ''"
+              .formatted(name);
       templates
           .skipped()
           .refuse(
-              List.of(LintRule.EMPTY_VARIABLE.mistake(written.place(), detail.formatted(name))),
-              scope.taskPlace());
+              List.of(LintRule.EMPTY_VARIABLE.mistake(written.place(), detail)), scope.taskPlace());
     }
   }
 
