@@ -44,10 +44,10 @@ public final class Operands {
 
   /** An expression and its value. */
   public static final class Operand {
-    private final Expression expression;
+    private final TemplateObject expression;
     private final @Nullable TemplateModel value;
 
-    Operand(Expression expression, @Nullable TemplateModel value) {
+    Operand(TemplateObject expression, @Nullable TemplateModel value) {
       this.expression = expression;
       this.value = value;
     }
@@ -57,7 +57,7 @@ public final class Operands {
     }
 
     public boolean isLiteral() {
-      return expression.isLiteral();
+      return expression instanceof Expression code && code.isLiteral();
     }
 
     public String code() {
@@ -87,6 +87,12 @@ public final class Operands {
 
   public static void observe(Environment environment, Observer observer) {
     environment.setCustomState(OBSERVER, observer);
+  }
+
+  /** Returns the interpolation or directive that this thread is processing. */
+  public static Operand running() {
+    TemplateElement element = Environment.getCurrentEnvironment().getInstructionStackSnapshot()[0];
+    return new Operand(element, null);
   }
 
   private static Observer observer(Environment environment) {
@@ -125,15 +131,18 @@ public final class Operands {
         .contains(builtIn.key)) {
       hideFunction(builtIn, BuiltIn.class, "target");
     }
-    if (builtIn.key.equals("join")) {
-      Expression list = builtIn.target;
+    if (builtIn instanceof BuiltInForString || builtIn.key.equals("join")) {
+      Expression text = builtIn.target;
       builtIn.target =
           new ObservedExpression(
-              list,
+              text,
               environment -> {
-                TemplateModel value = list.eval(environment);
+                TemplateModel value = text.eval(environment);
                 observer(environment).inserted(value);
-                if (value instanceof SimpleSequence items) {
+                // Other sequences are ranges, or can be read only once.
+                if (value instanceof TemplateSequenceModel items
+                    && (items instanceof SimpleSequence
+                        || items instanceof CollectionAndSequence)) {
                   for (int i = 0; i < items.size(); i++) {
                     observer(environment).inserted(items.get(i));
                   }

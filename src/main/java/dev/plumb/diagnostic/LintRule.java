@@ -57,11 +57,12 @@ public enum LintRule {
 
   /** Returns a finding that stops a run: the project does not mean what it says. */
   public Diagnostic mistake(Place place, String detail) {
+    boolean isYaml = !place.source().text().isEmpty() && !place.source().name().endsWith(".ftl");
     // The command line has no comments.
     String excuse =
         place.source().name().equals(ProblemKind.EXTRA_VARS)
             ? "add %s to skip_rules in plumb.yml."
-            : "add the comment \"# noqa: %s\".";
+            : "add the comment \"# noqa: %s\"" + (isYaml ? "." : " to the task.");
     return Diagnostic.error(
         summary, place, detail + "\nIf you mean it as it is, " + excuse.formatted(id()));
   }

@@ -87,9 +87,16 @@ class PlayKeywordsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"[]", "''", "hostvars.a.chosen | default('b')", "hostvars.a.typo | default('b')"})
-  void warnsAndRunsNowhereIfTheHostsAreEmptyOrMisspelled(String hosts) {
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      value = {
+        "[]; 0; false",
+        "''; 5; false",
+        "hostvars.a.chosen | default('b'); 0; false",
+        "hostvars.a.typo | default('b'); 0; true"
+      })
+  void runsNowhereIfTheHostsAreEmptyOrMisspelled(String hosts, int status, boolean warns) {
     String playbook =
         """
         - {hosts: a, gather_facts: false, tasks: [set_fact: {chosen: [], typo: bb}]}
@@ -99,7 +106,7 @@ class PlayKeywordsTest {
         """
             .formatted(hosts);
 
-    assertThat(run("apply", playbook, 0)).contains("Warning: ");
+    assertThat(run("apply", playbook, status).contains("Warning: ")).isEqualTo(warns);
   }
 
   @ParameterizedTest

@@ -76,6 +76,8 @@ class UnmeantPlaybooksTest {
           misread-value     ¦ "no"        ¦ debug: {msg: 'PermitRootLogin ${root_login}'}
           misread-value     ¦ "no"        ¦ debug: {msg: '${"a " + root_login}'}
           misread-value     ¦ "no"        ¦ debug: {msg: '${[root_login]?join(",")}'}
+          misread-value     ¦ "no"        ¦ debug: {msg: '${root_login?upper_case}'}
+          misread-value     ¦ "no"        ¦ debug: {msg: '${m?values?join(",")}'}¶vars: {m: {a: no}}
           misread-value     ¦ "no"        ¦ debug: {msg: '${quote(root_login)}'}
           misread-value     ¦ "no"        ¦ ini_file: {path: '${top}/a', section: a, option: b, value: '${root_login}'}
           misread-value     ¦ "off"       ¦ ini_file: {path: '${top}/a', section: a, option: b, value: off}
@@ -144,6 +146,45 @@ class UnmeantPlaybooksTest {
   }
 
   @Test
+  void namesTheLineOfATemplateThatCallsAFunction() {
+    String task = "template: {src: a.ftl, dest: '${top}/a'}";
+    project.write("templates/a.ftl", "a\n<#if bool(tls)>\nb\n</#if>\n");
+    assertRefused(apply(task), "a.ftl:2:1");
+
+    project.write(
+        "templates/a.ftl", "a\n<#if bool(tls)><#-- noqa: unreadable-value -->\nb\n</#if>\n");
+    assertThat(apply(task)).as(project::output).isZero();
+  }
+
+  @Test
+  void convertsARoleToLinesThatAreNotRefused() {
+    project.write(
+        "in/site.yml",
+        """
+        - hosts: all
+          gather_facts: false
+          vars: {ports: false, size: 1, login: no, a: 1, b: 2}
+          tasks:
+            - debug: {msg: "{{ ports | bool }} {{ size | int }} {{ login }} {{ a ~ b }}"}
+        """);
+    project.plumb("convert", project.path("in"), "--output", project.path("out"));
+
+    int status =
+        project.plumb(
+            "check",
+            project.path("out/site.yml"),
+            "-i",
+            "localhost,",
+            "-c",
+            "local",
+            "-e",
+            "ports=some size=2G a=4 b=5");
+
+    assertThat(status).as(project::output).isZero();
+    assertThat(project.output()).containsIgnoringCase("false 0 false 45");
+  }
+
+  @Test
   void refusesAMistakeInAnIncludedFile() {
     project.write("more.yml", "- shell: ! test -d /\n");
 
@@ -202,6 +243,7 @@ class UnmeantPlaybooksTest {
           ${"v" + release} ${[pin]?join("")}       ¦ v1.10 0123456
           ${release?c} ${release?string}           ¦ 1.10 1.10
           ${quote(pin)}                            ¦ 0123456
+          ${regex_replace("a", "a", pin)}          ¦ 0123456
           ${int(release)} ${release + 1}           ¦ 1 2.1
           ${root_login?c} ${wipe}                  ¦ false true
           ${root_login?then("yes", "no")}          ¦ no

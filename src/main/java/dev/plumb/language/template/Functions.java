@@ -130,9 +130,12 @@ public final class Functions {
             "It requires %s, but was called with %d. Usage:\n    %s"
                 .formatted(howMany(), args.size(), function.signature()));
       }
-      if (!args.isEmpty() && !(args.getFirst() instanceof Value.Text) && takesText()) {
-        rendering.inserted(args.getFirst());
-        args.set(0, WrittenScalars.asTyped(args.getFirst()));
+      for (int i = 0; i < args.size(); i++) {
+        if ((args.get(i) instanceof Value.Num || args.get(i) instanceof Value.Bool)
+            && function.takesText(i)) {
+          rendering.inserted(args.get(i));
+          args.set(i, WrittenScalars.asTyped(args.get(i)));
+        }
       }
       try {
         Value result = function.body().call(args, this);
@@ -170,7 +173,7 @@ public final class Functions {
             case "ternary" -> missing && index == 0;
             // Results lack some keys that are null or false in Ansible.
             case "truthy", "bool" -> missing && name.isPresent();
-            default -> missing || (index == 0 && takesText());
+            default -> missing || (index == 0 && function.takesText(0));
           };
       if (rejected) {
         throw new BadInputException(
@@ -178,10 +181,6 @@ public final class Functions {
             "Argument %d of the function \"%s\" has no value. Set the variable, or specify a default:\n    %s!\"...\""
                 .formatted(index + 1, function.name(), name.orElse("NAME")));
       }
-    }
-
-    private boolean takesText() {
-      return function.signature().matches("\\w+\\((text|path|password).*");
     }
 
     /** What a function makes of a secret is secret too. */
@@ -238,7 +237,7 @@ public final class Functions {
     }
 
     private Place place() {
-      return rendering.checks().map(checks -> checks.written().place()).orElse(Place.NONE);
+      return rendering.checks().map(OperandChecks::current).orElse(Place.NONE);
     }
 
     @Override

@@ -158,9 +158,20 @@ record OperandChecks(TemplateSource written, int shift, Rendering rendering)
     rendering.refuse(List.of(LintRule.MIXED_OPERANDS.mistake(place, detail)));
   }
 
+  /** Returns the place of the interpolation or directive that calls a function. */
+  Place current() {
+    return written.kind() == TemplateSource.Kind.FILE
+        ? place(Operands.running(), 1)
+        : written.place();
+  }
+
   private Place place(Operand operand) {
+    return place(operand, operand.code().length());
+  }
+
+  private Place place(Operand operand, int length) {
     TemplateSource part = rendering.included().get(operand.template());
     int column = operand.column() - (part == null && operand.line() == 1 ? shift : 0);
-    return (part == null ? written : part).placeAt(operand.line(), column, operand.code().length());
+    return (part == null ? written : part).placeAt(operand.line(), column, length);
   }
 }

@@ -9,7 +9,14 @@ import java.util.Set;
 public final class YieldingNames {
 
   private static final Set<String> NAMES =
-      Set.of("lookahead", "mask_secrets", "register_secret", "rolling_service", "web_health");
+      Set.of(
+          "fact_path",
+          "lookahead",
+          "mask_secrets",
+          "register_secret",
+          "rolling_service",
+          "validate_argspec",
+          "web_health");
 
   private YieldingNames() {}
 

@@ -113,13 +113,12 @@ final class FilterTranslator {
                           .orElse(translator.text("eq").text()),
                       argument(args, 0).text()),
               ValueKind.BOOL);
-      // Jinja2 gives these results for what it cannot read.
+      // Jinja2 gives these results for what it cannot read, whatever the type of a default.
       case "int", "float" -> {
         FunctionResults.condition(name).ifPresent(translator.conditions()::add);
-        yield function(name, value, orElse(value, args, new Expr.Numeral("0")));
+        yield function(name, value, orElse(args, new Expr.Numeral("0")));
       }
-      case "bool" ->
-          function(name, value, orElse(value, args, new Expr.Constant(Optional.of(false))));
+      case "bool" -> function(name, value, orElse(args, new Expr.Constant(Optional.of(false))));
       case "combine" -> combine(value, args);
       case "format" -> formats.format(value, args.list());
       case "to_yaml" -> {
@@ -144,9 +143,8 @@ final class FilterTranslator {
     };
   }
 
-  private static Expr.Args orElse(Code value, Expr.Args args, Expr fallback) {
-    boolean isReadable = value.type() == ValueKind.BOOL || value.type() == ValueKind.NUMBER;
-    return args.size() > 0 || isReadable ? args : new Expr.Args(List.of(fallback), Map.of());
+  private static Expr.Args orElse(Expr.Args args, Expr fallback) {
+    return args.size() > 0 ? args : new Expr.Args(List.of(fallback), Map.of());
   }
 
   /** Returns the arguments of the built-in, which can also replace only the first match. */

@@ -221,8 +221,8 @@ class InventoryLoaderTest {
         delimiter = '|',
         textBlock =
             """
-            etdc          | The inventory has no host or group "etdc". Its groups are all, cluster, db, docker, etcd, ungrouped.?Did you mean "etcd"?
-            etcd:!dokcer  | The inventory has no host or group "dokcer", which the pattern "etcd:!dokcer" refers to. Its groups are all, cluster, db, docker, etcd, ungrouped.?Did you mean "docker"?
+            etdc          | The inventory has no host or group "etdc". If only other inventories have it, declare it as an empty group. Otherwise write:?    etcd
+            etcd:!dokcer  | The inventory has no host or group "dokcer". If only other inventories have it, declare it as an empty group. Otherwise write:?    etcd:!docker
             etcd:!cluster | No host in the inventory matches the pattern "etcd:!cluster".
             x*            | No host in the inventory matches the pattern "x*".
             etcd[7]       | No host in the inventory matches the pattern "etcd[7]".

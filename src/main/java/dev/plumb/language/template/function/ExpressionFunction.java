@@ -91,6 +91,13 @@ public record ExpressionFunction(
     return signature.endsWith("...)") ? Integer.MAX_VALUE : parameters().size();
   }
 
+  /** Returns whether the function uses an argument as a text. */
+  public boolean takesText(int index) {
+    List<String> names = parameters();
+    return index < names.size()
+        && names.get(index).matches("\\W*(text|path|password|replacement|salt).*");
+  }
+
   /** Without a regular expression, because each call of a function asks. */
   private List<String> parameters() {
     List<String> found = new ArrayList<>();
