@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
  * FreeMarker has no public syntax tree, which is why this class of plumb is in its package.
  *
  * @param meant what to write instead, if that depends on the template
+ * @param computed how to write a default that is meant as a whole
  */
 @SuppressWarnings("deprecation") // FreeMarker marks its syntax tree as internal.
-public record Misreading(Trap trap, int line, int column, String meant) {
+public record Misreading(Trap trap, int line, int column, String meant, String computed) {
 
   /** What FreeMarker does. */
   public enum Trap {
@@ -48,7 +49,7 @@ public record Misreading(Trap trap, int line, int column, String meant) {
     if (node instanceof TemplateElement block && endsEarly(block)) {
       found.add(
           new Misreading(
-              Trap.COMPARISON_ENDS_TAG, block.getBeginLine(), block.getBeginColumn(), ""));
+              Trap.COMPARISON_ENDS_TAG, block.getBeginLine(), block.getBeginColumn(), "", ""));
     }
     for (int i = 0; i < node.getParameterCount(); i++) {
       if (node.getParameterValue(i) instanceof Expression inner) {
@@ -92,7 +93,8 @@ public record Misreading(Trap trap, int line, int column, String meant) {
                 .formatted(
                     variable.getCanonicalForm(),
                     operand,
-                    whole.startsWith(operand) ? whole.substring(operand.length()) : "")));
+                    whole.startsWith(operand) ? whole.substring(operand.length()) : ""),
+            "%s!(%s)".formatted(variable.getCanonicalForm(), whole)));
   }
 
   /** In another condition, the number that is left of the comparison is an error. */

@@ -150,6 +150,20 @@ public final class Operands {
                 return value;
               });
     }
+    if (builtIn.key.equals("map")
+        && builtIn.getParameterValue(2) instanceof LocalLambdaExpression lambda) {
+      // FreeMarker's own error does not name what is missing.
+      Expression body = get(lambda, LocalLambdaExpression.class, "rho");
+      set(
+          lambda,
+          LocalLambdaExpression.class,
+          "rho",
+          environment -> {
+            TemplateModel value = body.eval(environment);
+            body.assertNonNull(value, environment);
+            return value;
+          });
+    }
     if (builtIn.key.equals("c")) {
       Expression target = builtIn.target;
       builtIn.target =

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.Unsupported;
 import dev.plumb.value.RecordComponents;
@@ -254,9 +255,17 @@ public final class ArgReader<S extends Record> {
         withoutOmitted(renderNames(entries(written, place, problems), context), context);
     names.check(entries, place, problems);
     problems.throwIfErrors();
-    S spec = make(withImplied(entries, context.impliedArgs()), place, context, problems);
-    problems.throwIfErrors();
-    return Objects.requireNonNull(spec);
+    try {
+      S spec = make(withImplied(entries, context.impliedArgs()), place, context, problems);
+      problems.throwIfErrors();
+      return Objects.requireNonNull(spec);
+    } catch (UnknownValueException e) {
+      // A mistake in an earlier argument does not depend on what is unknown.
+      if (problems.all().stream().anyMatch(problem -> LintRule.of(problem).isPresent())) {
+        problems.throwIfErrors();
+      }
+      throw e;
+    }
   }
 
   private static Value.Entries withImplied(Value.Entries entries, Value.Entries implied) {

@@ -2,6 +2,7 @@ package dev.plumb.protect;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.LintRule;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.EngineRun;
@@ -25,10 +26,12 @@ import dev.plumb.protect.validate.Validations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * The silent check before a safe apply. Only a validator's rejection, an outdated checkout and
- * missing facts stop a host: any other failure may be one that the apply repairs.
+ * The silent check before a safe apply. Only a validator's rejection, a playbook that does not mean
+ * what it says, an outdated checkout and missing facts stop a host: any other failure may be one
+ * that the apply repairs.
  */
 public final class Preflight implements Feature {
 
@@ -88,8 +91,13 @@ public final class Preflight implements Feature {
   private static boolean isRejection(TaskResult result) {
     return result
         .problem()
-        .filter(each -> each.summary().equals(ValidationResult.FAILURE))
+        .filter(each -> each.summary().equals(ValidationResult.FAILURE) || isMistake(each))
         .isPresent();
+  }
+
+  /** The engine has refused a certain failure itself, unless an include may prevent it. */
+  private static boolean isMistake(Diagnostic problem) {
+    return LintRule.of(problem).filter(rule -> rule != LintRule.CERTAIN_FAILURE).isPresent();
   }
 
   private static Diagnostic refusalOfFacts(Diagnostic warning) {
@@ -99,7 +107,13 @@ public final class Preflight implements Feature {
 
   private static boolean admit(Stage check, PlayContext shared, Play first) {
     EventPublisher events = shared.tasks().events();
-    List<TaskResult> rejections = check.failures().stream().filter(Preflight::isRejection).toList();
+    List<TaskResult> rejections =
+        check.rows().stream()
+            .flatMap(row ->
+                Stream.concat(Stream.of(row.task()), row.items().stream())
+                    .filter(Preflight::isRejection)
+                    .limit(1))
+            .toList();
     Diagnostic obstacle =
         check.warnings().stream()
             .filter(each ->

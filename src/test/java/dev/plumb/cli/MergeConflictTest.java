@@ -21,7 +21,7 @@ class MergeConflictTest {
       "token=first-line\n<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> other\n";
 
   @TempDir private Path folder;
-  
+
   private String output = "";
 
   private int plumb(String words, String module, String text) {
@@ -44,7 +44,9 @@ class MergeConflictTest {
   void refusesWithoutShowingTheFile(String words, String module) {
     assertThat(plumb(words, module, CONFLICT)).as(output).isEqualTo(5);
 
-    assertThat(output).containsOnlyOnce("Error: Unresolved merge conflict").contains("source:2:1", "Lines 2 to 6")
+    assertThat(output)
+        .containsOnlyOnce("Error: Unresolved merge conflict")
+        .contains("source:2:1", "Lines 2 to 6")
         .doesNotContain("first-line");
   }
 
@@ -54,13 +56,12 @@ class MergeConflictTest {
     assertThat(output).contains("[conflict-markers]");
   }
 
-@Test
+  @Test
   void writesIntendedMarkersWithoutAWarning() {
     plumb("apply", "template", CONFLICT.replace("\n<", "\n${\"<\"}"));
     assertThat(output).doesNotContain("Warning");
     assertThat(folder.resolve("result")).hasContent(CONFLICT);
-
-    }
+  }
 
   @Test
   void findsConflictsWithCrlfAndWithTheirBase() {

@@ -237,10 +237,14 @@ class QuietTerminalTest {
         """);
 
     inPipe("check -v");
-    assertThat(output.lines().filter("Warning: Arguments without effect"::equals)).as(output).hasSize(3);
+    assertThat(output.lines().filter("Warning: Arguments without effect"::equals))
+        .as(output)
+        .hasSize(3);
 
     atTerminal("check");
-    assertThat(output.lines().filter("Warning: Arguments without effect"::equals)).as(output).hasSize(1);
+    assertThat(output.lines().filter("Warning: Arguments without effect"::equals))
+        .as(output)
+        .hasSize(1);
     assertThat(output)
         .containsSubsequence("site.yml:3:", "Also site.yml:4:", "Also site.yml:5:", "Checked in");
   }

@@ -306,7 +306,7 @@ class SilentTrapsTest {
 
     assertThat(project.run("apply", task)).isEqualTo(isRefused ? 5 : 0);
 
-assertThat(project.output().contains("${app_port}")).as(project::output).isEqualTo(isRefused);
+    assertThat(project.output().contains("${app_port}")).as(project::output).isEqualTo(isRefused);
   }
 
   @Test

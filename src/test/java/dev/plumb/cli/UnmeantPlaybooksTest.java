@@ -106,7 +106,7 @@ class UnmeantPlaybooksTest {
           empty-variable    ¦ "path"      ¦ file: {path: '${site_dir}', state: absent}
           empty-variable    ¦ "path"      ¦ file: {path: '${item}', state: absent}¶loop: ['${top}/sites/${empty}']
           empty-variable    ¦ "path"      ¦ file: path=${top}/sites/${empty} state=absent
-          empty-variable    ¦ "regexp"    ¦ lineinfile: {path: '${top}/ports', regexp: '^${empty}', state: absent}
+          empty-variable    ¦ when: empty != '' ¦ lineinfile: {path: '${top}/ports', regexp: '^${empty}', state: absent}
           empty-variable    ¦ "cmd"       ¦ shell: rm -rf "${top}/sites/${empty}"
           empty-variable    ¦ "cmd"       ¦ shell: cd /; rm -f ${top}/sites/blog/${empty}*
           """)
@@ -184,6 +184,28 @@ class UnmeantPlaybooksTest {
     assertThat(project.output()).containsIgnoringCase("false 0 false 45");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "¶loop: [1, 2]"})
+  void stopsAHostWhoseFactsShowTheMistake(String loop) {
+    project.write("templates/a.ftl", "${ansible_system} ${root_login}");
+
+    int status = apply("setup:\n- template: {src: a.ftl, dest: '${top}/a'}" + loop);
+
+    assertThat(status).as(project::output).isEqualTo(3);
+    assertThat(project.output()).containsOnlyOnce("is read as a boolean").contains("changed=0");
+  }
+
+  @Test
+  void findsAMistakeBesideAPathThatOnlyTheHostCompletes() {
+    assertRefused(apply("template: {src: merge.ftl, dest: ~/never-written}"), "merge.ftl:1");
+  }
+
+  @Test
+  void offersBothReadingsOfADefault() {
+    assertRefused(
+        apply("debug: {msg: '${a!port + 1}'}"), "a!(port + 1). Otherwise write: (a!port) + 1");
+  }
+
   @Test
   void refusesAMistakeInAnIncludedFile() {
     project.write("more.yml", "- shell: ! test -d /\n");
@@ -225,8 +247,8 @@ class UnmeantPlaybooksTest {
           int(empty)                          ¦ "" is no number
           float("1,5")                        ¦ "1,5" is no number
           bool(tls)                           ¦ "enabled" is no boolean
-          users?map(u -> u.shell)?join(",")   ¦ u.shell
-          users?filter(u -> u.shell == "a")   ¦ u.shell
+          users?map(u -> u.shell)?join(",")   ¦ "u.shell" has no value
+          users?filter(u -> u.shell == "a")   ¦ "u.shell" has no value
           """)
   void namesWhatAnExpressionCannotRead(String expression, String advice) {
     assertRefused(apply("debug: {msg: '${" + expression + "}'}"), advice);
@@ -279,6 +301,8 @@ class UnmeantPlaybooksTest {
         "lineinfile: {path: '${top}/ports', regexp: '^${empty}shop', state: absent}",
         "command: echo 'a > b' \"|\" a|b ${port gt 1}",
         "command: expr 2 > 1",
+        "shell: if [ -n \"${empty}\" ]; then rm -rf ${top}/sites/${empty}; fi",
+        "shell: \"#!/bin/sh\\ncat <<END\\nport=1\\nEND\\necho ${port}\"",
         "debug:¶  msg: a = b #was c",
         "copy:¶  dest: ${top}/a¶  content: >¶    quiet=1¶    splash=0",
         "set_fact: {job: {when: daily}, tags: [a]}",

@@ -142,7 +142,8 @@ public final class MisreadValues {
     } else if (rest.startsWith("&")) {
       if (!place.source().text().contains("*" + rest.substring(1).split("[\\s,}\\]]", 2)[0])) {
         refuse(
-            place, "YAML reads the word with \"&\" as an anchor, and drops it. No alias uses it.");
+            place,
+            "YAML reads the word with \"&\" as an anchor, and drops it. No alias uses it, so remove it.");
       }
     } else if (rest.indexOf('#') >= 0 && !rest.startsWith("\"") && !rest.startsWith("'")) {
       String after = rest.substring(Math.min(place.length(), rest.length()));

@@ -148,13 +148,14 @@ public final class StaticChecks {
       }
     }
     templates(task)
-        .forEach(value -> problems.addAll(templates.checkJinja(value, name -> isVariable(name, task))));
+        .forEach(
+            value -> problems.addAll(templates.checkJinja(value, name -> isVariable(name, task))));
     // Only a rendering shows whether a variable of the role is used.
     ofRole(task)
         .flatMap(value -> templates.checkJinja(value, name -> isVariable(name, task)).stream())
         .filter(problem -> all || !problem.isError())
         .forEach(problems::add);
-problems.addAll(new MisreadValues(templates.skipped()).in(task));
+    problems.addAll(new MisreadValues(templates.skipped()).in(task));
     if (allHandlers) {
       checkNotifications(task, handlers, problems);
     }

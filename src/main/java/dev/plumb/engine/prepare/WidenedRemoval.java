@@ -14,6 +14,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.internal.Removals;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -41,13 +42,14 @@ record WidenedRemoval(Task task, int index, Templates templates, Scope scope) {
     if (!(argument instanceof Value.Text written) || !written.template()) {
       return;
     }
-    String text = withGaps(written, DEPTH);
+    List<String> empty = new ArrayList<>();
+    String text = withGaps(written, DEPTH, empty);
     if (text.contains(GAP)
         && Removals.isWidened(
             name, text, AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language()))) {
       String detail =
-          "An expression in \"%s\" is empty, so the task would remove more than it names. Set its variable, or skip the task without it:\n    when: VARIABLE != ''"
-              .formatted(name);
+          "%1$s is empty, so \"%2$s\" would remove more than it names. Set it, or skip the task without it:\n    when: %1$s != ''"
+              .formatted(empty.getLast(), name);
       templates
           .skipped()
           .refuse(
@@ -55,8 +57,8 @@ record WidenedRemoval(Task task, int index, Templates templates, Scope scope) {
     }
   }
 
-  /** Renders each interpolation by itself. Directives stay as they are. */
-  private String withGaps(Value.Text written, int depth) {
+  /** Renders each interpolation by itself. Adds those that give nothing to a list. */
+  private String withGaps(Value.Text written, int depth, List<String> empty) {
     FreeMarkerSyntax syntax = FreeMarkerSyntax.of(written.text());
     boolean isSquare = syntax == FreeMarkerSyntax.SQUARE_BRACKETS;
     if (written.text().contains("<#")
@@ -70,15 +72,15 @@ record WidenedRemoval(Task task, int index, Templates templates, Scope scope) {
         .replaceAll(found -> {
           String code = found.group().substring(2, found.group().length() - 1);
           return Matcher.quoteReplacement(
-              part(code.replaceFirst("}$", "").strip(), written, depth));
+              part(code.replaceFirst("}$", "").strip(), written, depth, empty));
         });
   }
 
-  private String part(String expression, Value.Text written, int depth) {
+  private String part(String expression, Value.Text written, int depth, List<String> empty) {
     if (depth > 0
         && definition(expression).orElse(null) instanceof Value.Text own
         && own.template()) {
-      String inner = withGaps(own, depth - 1);
+      String inner = withGaps(own, depth - 1, empty);
       if (inner.contains(GAP)) {
         return inner;
       }
@@ -93,7 +95,12 @@ record WidenedRemoval(Task task, int index, Templates templates, Scope scope) {
     }
     String text = value instanceof Value.Null ? "" : value.toString();
     boolean lacksEnd = text.endsWith("/") && expression.matches(".*/['\"]\\s*[+~][^'\"]*");
-    return text.isBlank() || text.equals("''") ? GAP : lacksEnd ? text + GAP : text;
+    boolean isEmpty = text.isBlank() || text.equals("''");
+    if (isEmpty || lacksEnd) {
+      String operand = lacksEnd ? expression.replaceFirst(".*[+~]\\s*", "") : expression;
+      empty.add(operand.matches("[\\w.]+") ? operand : "(" + operand + ")");
+    }
+    return isEmpty ? GAP : lacksEnd ? text + GAP : text;
   }
 
   /** Returns the value of a variable as it is written, also if it is an item of the loop. */

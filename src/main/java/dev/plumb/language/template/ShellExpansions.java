@@ -34,6 +34,8 @@ final class ShellExpansions {
       Pattern.compile(
           "(?m)(?:^|;)[ \\t]*+(?:(?:export|local|readonly|declare)(?: -\\w+)? +)?(\\w++)=(.*)");
 
+  private static final Pattern HERE_DOCUMENT = Pattern.compile("(?<!<)<<-? ?['\"]?([A-Za-z_]\\w*)");
+
   private final TemplateSource written;
   private final List<CodeSpan> interpolations;
   private final Set<String> assigned;
@@ -78,12 +80,28 @@ final class ShellExpansions {
     }
     if (text.startsWith("#!")) {
       ASSIGNS
-          .matcher(text)
+          .matcher(withoutHereDocuments(text))
           .results()
           .filter(each -> !each.group(2).contains("${" + each.group(1)))
           .forEach(each -> names.add(each.group(1)));
     }
     return names;
+  }
+
+  /** What a script writes into a file sets no variable of its own. */
+  private static String withoutHereDocuments(String script) {
+    StringBuilder code = new StringBuilder();
+    String end = "";
+    for (String line : script.lines().toList()) {
+      if (end.isEmpty()) {
+        code.append(line).append('\n');
+        Matcher begins = HERE_DOCUMENT.matcher(line);
+        end = begins.find() ? begins.group(1) : "";
+      } else if (line.strip().equals(end)) {
+        end = "";
+      }
+    }
+    return code.toString();
   }
 
   /** Returns the expansion at an index of the text. */

@@ -89,7 +89,9 @@ public final class TemplateTraps {
     Place place =
         written.placeAt(found.line(), found.column() - (found.line() == 1 ? shift : 0), 1);
     String ofDefault =
-        "FreeMarker takes all that follows \"!\" as the default, so the rest has no effect when the variable is set. For a computed default, put it in parentheses. Otherwise write:\n    "
+        "FreeMarker takes all that follows \"!\" as the default, so the rest has no effect when the variable is set. If all of it is the default, write "
+            + written.pasteable(found.computed())
+            + ". Otherwise write:\n    "
             + written.pasteable(found.meant());
     return switch (found.trap()) {
       case DEFAULT_TAKES_CONDITION -> LintRule.DEFAULT_IN_CONDITION.mistake(place, ofDefault);

@@ -44,12 +44,14 @@ public final class Removals {
    */
   public static boolean isWidened(String argument, String text, boolean isAnsible) {
     return switch (argument) {
+      // A script can test for the empty value itself.
       case "cmd" ->
-          Stream.of(text.split("[;&|\n]"))
-              .filter(command ->
-                  command.matches("(.*\\s)?(rm\\s.*-\\w*[rR]|rm\\s.*\\*|\\S*-delete\\b).*"))
-              .flatMap(command -> Stream.of(command.replaceAll("[\"']", "").split("\\s+")))
-              .anyMatch(word -> lacksPart(word, isAnsible));
+          !text.matches("(?s).*\\s-[nz] +[\"']?\\x00.*")
+              && Stream.of(text.split("[;&|\n]"))
+                  .filter(command ->
+                      command.matches("(.*\\s)?(rm\\s.*-\\w*[rR]|rm\\s.*\\*|\\S*-delete\\b).*"))
+                  .flatMap(command -> Stream.of(command.replaceAll("[\"']", "").split("\\s+")))
+                  .anyMatch(word -> lacksPart(word, isAnsible));
       case "regexp", "regex" -> matchesEachLine(text.replace(GAP, ""));
       case "search_string" -> text.replace(GAP, "").isEmpty();
       // Without it, the whole section goes. Roles for Ansible leave it empty for that.

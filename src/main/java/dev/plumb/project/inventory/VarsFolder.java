@@ -62,7 +62,7 @@ final class VarsFolder {
             .ifPresent(meant ->
                 problems.addError(
                     "Variables not read",
-                    "No host gets %s, because the inventory has no \"%s\". Rename it to %s.yml. If it is for another inventory, add an empty file of that name."
+                    "No host gets %s, because the inventory has no \"%s\". Rename it to %3$s.yml. If it is for another inventory, add an empty %3$s.yml, or declare its group here without hosts."
                         .formatted(path, name, meant))));
   }
 

@@ -167,8 +167,10 @@ class AptModuleTest {
       var spec = apt.read("{name: etcd, cache_valid_time: 3600}");
       AptState fresh = aged(V1, Duration.ZERO);
 
-      assertThat(new AptModule().result(spec, aged(V1, Duration.ofHours(3)), fresh, List.of())).containsEntry("changed", Value.bool(false));
-      assertThat(new AptModule().result(spec, aged(ABSENT, Duration.ofHours(3)), fresh, List.of())).doesNotContainKey("changed");
+      assertThat(new AptModule().result(spec, aged(V1, Duration.ofHours(3)), fresh, List.of()))
+          .containsEntry("changed", Value.bool(false));
+      assertThat(new AptModule().result(spec, aged(ABSENT, Duration.ofHours(3)), fresh, List.of()))
+          .doesNotContainKey("changed");
     }
 
     @Test

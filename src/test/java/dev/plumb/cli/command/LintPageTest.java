@@ -44,7 +44,7 @@ class LintPageTest {
             : example
                 .replaceAll("(?m)^(?!#)", "  ")
                 .replaceFirst("(?m)^  ", "- hosts: all\n  tasks:\n  ");
-    
+
     Files.writeString(
         folder.resolve("unmerged.ftl"), "<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> other\n");
     Files.writeString(folder.resolve("merged.ftl"), "a=2\n");
@@ -102,7 +102,8 @@ class LintPageTest {
 
     boolean stops = sections().getFirst().contains("[`" + rule.id() + "`]");
 
- assertThat(findings(examples.getFirst())).containsExactly((stops ? "error " : "warning ") + rule.id());
+    assertThat(findings(examples.getFirst()))
+        .containsExactly((stops ? "error " : "warning ") + rule.id());
     assertThat(findings(examples.getLast())).isEmpty();
   }
 

@@ -1,10 +1,10 @@
 package dev.plumb.language.template;
-import dev.plumb.diagnostic.SkippedRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.language.function.ControllerAccess;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -78,7 +78,9 @@ class OperatorPairsTest {
     List<Diagnostic> messages = new ArrayList<>();
     try {
       new Templates(
-              ControllerAccess.NONE, _ -> Optional.empty(), new TemplateTraps(SkippedRules.NONE, messages::add))
+              ControllerAccess.NONE,
+              _ -> Optional.empty(),
+              new TemplateTraps(SkippedRules.NONE, messages::add))
           .evaluate(Value.text(expression), new Variables());
     } catch (BadInputException e) {
       messages.addAll(e.diagnostics());
