@@ -60,7 +60,7 @@ public enum LintRule {
     boolean isYaml = !place.source().text().isEmpty() && !place.source().name().endsWith(".ftl");
     // The command line has no comments.
     String excuse =
-        place.source().name().equals(ProblemKind.EXTRA_VARS)
+        List.of(ProblemKind.EXTRA_VARS, SourceText.COMMAND_LINE).contains(place.source().name())
             ? "add %s to skip_rules in plumb.yml."
             : "add the comment \"# noqa: %s\"" + (isYaml ? "." : " to the task.");
     return Diagnostic.error(

@@ -282,7 +282,7 @@ class AdoptTemplatesTest extends TeamFixture {
     adopt(
         ".ftl",
         new Case("a\nport ${port}\nb\n", "A\nport 80;\n", "A\nport ${port};\n"),
-        new Case("a\r\nport ${port}\r\n", "a\r\nb\r\nport 80\r\n", "a\r\nb\r\nport ${port}\r\n"),
+        new Case("a\r\nport ${port}\r\n", "a\nb\nport 80\n", "a\r\nb\r\nport ${port}\r\n"),
         new Case(
             "<#-- names -->\n<#list names as n>\n  user ${n};\n</#list>\n",
             "  user ann rw;\n  user bob rw;\nend\n",
@@ -312,7 +312,7 @@ class AdoptTemplatesTest extends TeamFixture {
     String loop =
         head
             + "[#-- all --]\n[#list names as n]\nuser [=n] ${HOME}%s[#if tls] ssl[/#if]\n[/#list]\n";
-    String shell = "echo ${HOME} ${#a[@]} \"${a[@]}\" <#if x> #{y} ${port}\n";
+    String shell = "echo ${HOME} ${#a[@]} \"${a[@]}\" <#if x> #{y} ${other}\n";
     at.write("templates/square.ftl", head + "part [=port] $x\n");
     at.write("templates/angle.ftl", "part ${port}\nold\n");
     adopt(
@@ -322,6 +322,7 @@ class AdoptTemplatesTest extends TeamFixture {
             "b ${HOME}\np 80;\n",
             head + "b ${HOME}\np [=port];\n"),
         new Case(head + "echo ${HOME}\n", "echo ${PWD}\n", head + "echo ${PWD}\n"),
+        new Case(head + "a\n", "echo ${port}\na\n", "!No edit of literal text"),
         new Case(head + "a\n", shell + "a\n", head + shell + "a\n"),
         new Case(script + "a\n", "#!/bin/bash\n" + shell + "a\n", script + shell + "a\n"),
         new Case(script + "a\n", "#!/bin/sh\na\n", "#!/bin/sh\n" + head + "a\n"),

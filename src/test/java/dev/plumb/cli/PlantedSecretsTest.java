@@ -120,7 +120,7 @@ class PlantedSecretsTest {
         app_password: Plant21
         db: {user: app, password: Plant22}
         users: [{name: one, token: Plant23}]
-        made_secret: "Plant${24}"
+        made_secret: "Plant${20 + 4}"
         """);
     encrypt("extra.yml", "from_file: Plant07 extra\n");
     write("secrets/db", "Plant08/db\n");

@@ -217,12 +217,10 @@ class QuietTerminalTest {
           echo {} \\; -print    ~ false
           echo {} ; -print      ~ false
           """)
-  void warnsOfOperatorsInACommandWithoutAShell(String command, boolean warns) {
-    assertThat(plumb(true, "run", "app1", "-a", command)).as(output).isZero();
-    assertThat(output.contains("add: -m shell")).as(output).isEqualTo(warns);
+  void refusesOperatorsInACommandWithoutAShell(String command, boolean isRefused) {
+    assertThat(plumb(false, "run", "app1", "-a", command)).as(output).isEqualTo(isRefused ? 5 : 0);
 
-    plumb(false, "run", "app1", "-a", command);
-    assertThat(output).doesNotContain("-m shell");
+    assertThat(output.contains("No shell runs this line")).as(output).isEqualTo(isRefused);
   }
 
   @Test

@@ -294,8 +294,8 @@ class VaultContentTest {
       })
   void reportsFilesOfOtherPrograms(String task) {
     project.write("db.yml", SOPS);
-    // A host can have the key, so a file is delivered with a warning.
-    assertThat(run("check", "- " + task)).isIn(task.contains("dest:") ? List.of(2) : List.of(3, 5));
+
+    assertThat(run("check", "- " + task)).isIn(3, 5);
     assertThat(project.output()).containsPattern("db.yml\"? is encrypted by sops");
 
     project.write("db.yml", "\0GITCRYPT\0\377".getBytes(StandardCharsets.ISO_8859_1));

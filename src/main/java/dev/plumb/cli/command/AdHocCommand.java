@@ -17,7 +17,6 @@ import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.terminal.AdHocReport;
 import dev.plumb.shell.ShellQuote;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,13 +24,6 @@ import picocli.CommandLine.ParseResult;
 
 /** {@code plumb run}: runs one task without a playbook. */
 public final class AdHocCommand implements Subcommand<AdHocCommand.Options> {
-
-  private static final Pattern QUOTED =
-      Pattern.compile("\\\\.|'[^']*+'|\"[^\"]*+\"|\\$\\{[^}]*+}|\\{\\{[^}]*+}}");
-
-  /** Only beside a space: URLs and regular expressions have these characters too. */
-  private static final Pattern SHELL_OPERATOR =
-      Pattern.compile("\\S; |\\s(?:\\|\\|?|&&|2?>>?)[\\s/&]");
 
   /** The options of the command. */
   public record Options(
@@ -106,14 +98,6 @@ public final class AdHocCommand implements Subcommand<AdHocCommand.Options> {
             modules,
             project.language(),
             environment.workingDirectory().toString());
-    if (options.module().equals("command")
-        && environment.terminals().out()
-        && SHELL_OPERATOR.matcher(QUOTED.matcher(options.args()).replaceAll("x")).find()) {
-      environment
-          .err()
-          .println(
-              "Warning: No shell runs this command, so its operators are arguments. For a shell, add: -m shell");
-    }
     return new PlaybookRunner(options.hosts(), options.reporting(), false, modules, environment)
         .run(List.of(playbook), Inventories.load(options.hosts(), options.pattern(), environment));
   }

@@ -42,14 +42,14 @@ public final class MisreadArguments {
   /** ssh passes such words to a shell, and the others compare with them. */
   private void checkOperators(Value line) {
     String text = line.toString().strip();
-    if (text.chars().noneMatch(c -> "<>|&".indexOf(c) >= 0)
+    if (text.chars().noneMatch(c -> "<>|&;".indexOf(c) >= 0)
         || text.contains("<#")
         || text.contains(FreeMarkerSyntax.MARKER)
         || text.matches("(?s)(.*[\\s/])?(ssh|expr|test|\\[)\\s.*")) {
       return;
     }
     Stream.of(text.replaceAll("\\$\\{[^}]*}|'[^']*'|\"[^\"]*\"|\\\\.", "x").split("\\s+"))
-        .filter(word -> word.matches("\\|\\|?|&&|<|[12]?>>?(&[12]|/\\S+)?"))
+        .filter(word -> word.matches("\\|\\|?|&&|<|[12]?>>?(&[12]|/\\S+)?|[^;]*[\\w/];"))
         .findFirst()
         .ifPresent(word ->
             found.add(

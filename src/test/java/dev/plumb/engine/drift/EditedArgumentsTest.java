@@ -55,6 +55,14 @@ class EditedArgumentsTest {
           && edited.toString().equals(withoutDecryption(specs.getFirst()))) {
         continue;
       }
+      // Stored digests have false for a missing update_cache, so that edit has no digest of its
+      // own.
+      if (edited
+          .toString()
+          .replace("updateCache=Optional[false]", "updateCache=Optional.empty")
+          .equals(specs.getFirst().toString())) {
+        continue;
+      }
       Declarations.Subject call = subject(module, edited);
       assertThat(origin(log, call)).as("edited %s", edited).isEqualTo(Origin.PENDING);
       String later = log + entry("2", call);
