@@ -30,6 +30,7 @@ class UnmeantPlaybooksTest {
         release: 1.10
         pin: 0123456
         memory: 2G
+        job: runs ${when}
         tls: enabled
         empty: ""
         users: [{name: ann, shell: bash}, {name: bob}]
@@ -41,6 +42,9 @@ class UnmeantPlaybooksTest {
             .formatted(directory));
     project.write("sites/blog/index", "text");
     project.write("ports", "shop 80\nblog 81\n");
+    project.write("templates/job.ftl", "runs ${when}");
+    project.write("templates/jobs.ftl", "<#include 'job.ftl'>");
+    project.write("templates/plain.ftl", "when ${port}");
     project.write("templates/merge.ftl", CONFLICT);
     project.write("templates/whole.ftl", "<#include 'merge.ftl'>");
     project.write("templates/square.ftl", "[#ftl square_brackets]\nlisten ${port};\n");
@@ -90,6 +94,9 @@ class UnmeantPlaybooksTest {
           misread-value     ¦ gets > as   ¦ command: echo ${port} > ${top}/a
           misread-value     ¦ gets > as   ¦ command: echo test a > ${top}/a
           misread-value     ¦ no keyword  ¦ ping:¶vars:¶  loop: [1, 2]
+          misread-value     ¦ no keyword  ¦ template: {src: plain.ftl, dest: '${top}/a'}¶vars:¶  when: wipe
+          misread-value     ¦ no keyword  ¦ template: {src: plain.ftl, dest: '${top}/a'}¶vars:¶  when: port == 80
+          misread-value     ¦ gets > as   ¦ command: env -u HOME echo ssh > ${top}/a
           misread-value     ¦ gets | as   ¦ command: {cmd: 'echo a | wc'}
           misread-value     ¦ a comment   ¦ debug:¶  msg: channel = #ops
           misread-value     ¦ joins       ¦ copy:¶  dest: ${top}/a¶  content: >¶    HOST=db¶    PORT=1
@@ -360,6 +367,14 @@ class UnmeantPlaybooksTest {
         "command: echo 'a > b' \"|\" a|b ${port gt 1}",
         "command: expr 2 > 1",
         "command: env LC_ALL=C /usr/bin/expr 2 > 1",
+        "command: timeout 5 expr 2 > 1",
+        "command: env -u HOME expr 2 > 1",
+        "command: timeout -s KILL 5s nice -n 5 expr 2 > 1",
+        "template: {src: job.ftl, dest: '${top}/a'}¶vars:¶  when: daily",
+        "template: {src: jobs.ftl, dest: '${top}/a'}¶vars:¶  when: daily",
+        "template: {src: '${\"job\"}.ftl', dest: '${top}/a'}¶vars:¶  when: daily",
+        "debug: {msg: '${template(\"job.ftl\")}'}¶vars:¶  when: daily",
+        "debug: {msg: '${job}'}¶vars: {when: daily}",
         "file: {path: '${app.old}', state: absent}",
         "set_fact: {dir: '${top}/old/'}\n- file: {path: '${dir}', state: absent}",
         "set_fact: {dir: '${top}/${empty}'}¶vars: {empty: old}\n- file: {path: '${dir}', state: absent}",

@@ -13,6 +13,7 @@ import dev.plumb.module.internal.MisreadArguments;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
 public final class MisreadValues {
 
   private static final String QUOTE = " If it belongs to the value, put the whole value in quotes.";
+
+  private static final Pattern READS_TEMPLATE =
+      Pattern.compile("\\btemplate\\(|[<\\[]#(include|import)\\b");
 
   private final SkippedRules skipped;
   private final Set<Value> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -51,9 +55,9 @@ public final class MisreadValues {
   }
 
   /** Returns the findings in a task. */
-  List<Diagnostic> in(Task task) {
+  List<Diagnostic> in(Task task, NamedFiles files) {
     if (!AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(task.language())) {
-      check(task);
+      check(task, files);
     }
     return List.copyOf(found);
   }
@@ -66,7 +70,7 @@ public final class MisreadValues {
         .forEach(role -> check(role.params()));
   }
 
-  private void check(Task task) {
+  private void check(Task task, NamedFiles files) {
     check(task.inherited().vars());
     task.inherited().environment().forEach(this::check);
     task.loop().ifPresent(loop -> check(loop.over()));
@@ -77,23 +81,23 @@ public final class MisreadValues {
         MisreadArguments.in(
             task.module(), arguments(task), task.has(ModuleTrait.RENDERS_TEMPLATE)));
     if (task.has(ModuleTrait.SETS_VARIABLES) && task.args() instanceof Value.Entries variables) {
-      checkKeywords(variables, task);
+      checkKeywords(variables, task, files);
     }
-    checkKeywords(task.inherited().vars(), task);
+    checkKeywords(task.inherited().vars(), task, files);
   }
 
   /** Returns the arguments as they are written, with pairs such as a=b as a mapping. */
-  static Value arguments(Task task) {
+  public static Value arguments(Task task) {
     return task.args() instanceof Value.Text pairs && !task.has(ModuleTrait.TAKES_COMMAND_LINE)
         ? KeyValueArgs.parse(pairs, new Diagnostics())
         : task.args();
   }
 
   /** Keywords such as name or tags are usual names of variables. */
-  private void checkKeywords(Value.Entries variables, Task task) {
+  private void checkKeywords(Value.Entries variables, Task task, NamedFiles files) {
     for (String name :
         List.of("when", "loop", "with_items", "register", "run_once", "delegate_to", "no_log")) {
-      if (variables.map().containsKey(name) && !mayBeUsed(name, variables, task)) {
+      if (variables.map().containsKey(name) && !mayBeUsed(name, variables, task, files)) {
         found.add(
             LintRule.MISREAD_VALUE.mistake(
                 variables.keyPlace(name),
@@ -104,19 +108,30 @@ public final class MisreadValues {
   }
 
   /** Another file can use what an import or an include passes to it. */
-  private static boolean mayBeUsed(String name, Value.Entries variables, Task task) {
-    SourceText source = variables.keyPlace(name).source();
+  private static boolean mayBeUsed(
+      String name, Value.Entries variables, Task task, NamedFiles files) {
+    Place key = variables.keyPlace(name);
+    SourceText source = key.source();
     boolean isNoLoop =
         name.equals("loop")
             && variables.map().get(name) instanceof Value.Text text
             && !text.template();
+    // Within braces, no indentation can have slipped.
+    boolean isInBraces =
+        key.line() > 0
+            && !source.lines().get(key.line() - 1).strip().equals(key.restOfLine().strip());
+    Pattern use =
+        Pattern.compile("(\\$\\{|\\[=|[<\\[][#@]|when:)[^}\n]*(?<![\\w.])" + name + "\\b(?!:)");
     return isNoLoop
+        || isInBraces
         || task.has(ModuleTrait.INCLUDES_TASKS)
         || task.has(ModuleTrait.INCLUDES_ROLE)
         || !source.name().equals(task.location().module().source().name())
-        || Pattern.compile("(\\$\\{|\\[=|<#|when:)[^}\n]*(?<![\\w.])" + name + "\\b(?!:)")
-            .matcher(source.text())
-            .find();
+        || use.matcher(source.text()).find()
+        || READS_TEMPLATE.matcher(Canonical.text(task.args())).find()
+        || (task.has(ModuleTrait.RENDERS_TEMPLATE)
+            && files.templateText(task).stream()
+                .allMatch(text -> use.matcher(text).find() || READS_TEMPLATE.matcher(text).find()));
   }
 
   private void check(Value value) {

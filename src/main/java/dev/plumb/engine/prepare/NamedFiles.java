@@ -1,6 +1,8 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.SkippedRules;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.module.Arg;
@@ -28,6 +30,27 @@ record NamedFiles(ModuleRegistry modules, Play play, ControlPaths paths) {
     existing(task, Arg.Source.PROGRAM, "files")
         .forEach(name -> files.file(name.toString(), task, play, name.place()));
     existing(task, Arg.Source.TEMPLATE, "templates").forEach(name -> templates(name, task, files));
+  }
+
+  /** Returns the text of a task's templates, unless only a run can find or decrypt them. */
+  Optional<String> templateText(Task task) {
+    LocalFiles files =
+        new LocalFiles(
+            (_, _) -> {},
+            (_, place) -> {
+              throw new BadInputException(Diagnostic.error("Encrypted template", place, ""));
+            },
+            paths,
+            SkippedRules.NONE);
+    try {
+      return existing(task, Arg.Source.TEMPLATE, "templates")
+          .flatMap(name -> templates(name, task, files).stream())
+          .map(SourceText::text)
+          .reduce(String::concat);
+    } catch (BadInputException _) {
+      // Its rendering reports that.
+      return Optional.empty();
+    }
   }
 
   /** Reads a template, or those of a directory. */

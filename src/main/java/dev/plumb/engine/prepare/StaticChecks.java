@@ -77,8 +77,8 @@ public final class StaticChecks {
   /** Checks tasks that are included while a play runs. */
   List<Diagnostic> check(TaskInstance.Included included) {
     // A later include may bring further handlers, so notifications are not checked.
-    included.instances().forEach(instance -> check(instance.task(), List.of(), false));
-    included.handlers().forEach(handler -> check(handler.task(), List.of(), false));
+    included.instances().forEach(each -> check(each.task(), each.play(), List.of(), false));
+    included.handlers().forEach(each -> check(each.task(), each.play(), List.of(), false));
     return eachOnce();
   }
 
@@ -112,13 +112,13 @@ public final class StaticChecks {
             && play.tasks().stream()
                 .noneMatch(
                     task -> task.include().isPresent() && !task.has(ModuleTrait.INCLUDES_VARS));
-    play.writtenTasks().forEach(task -> check(task, handlers, allHandlers));
+    play.writtenTasks().forEach(task -> check(task, play, handlers, allHandlers));
   }
 
   /**
    * @param allHandlers whether there are no other handlers
    */
-  private void check(Task task, List<TaskInstance> handlers, boolean allHandlers) {
+  private void check(Task task, Play play, List<TaskInstance> handlers, boolean allHandlers) {
     // Also in Ansible content: the protection that its author relies on would be missing.
     TaskKind.written(task).flatMap(TaskKind::problem).ifPresent(found::add);
     if (AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(task.language()) && !all) {
@@ -155,7 +155,9 @@ public final class StaticChecks {
         .flatMap(value -> templates.checkJinja(value, name -> isVariable(name, task)).stream())
         .filter(problem -> all || !problem.isError())
         .forEach(problems::add);
-    problems.addAll(new MisreadValues(templates.skipped()).in(task));
+    problems.addAll(
+        new MisreadValues(templates.skipped())
+            .in(task, new NamedFiles(modules, play, templates.paths())));
     if (allHandlers) {
       checkNotifications(task, handlers, problems);
     }

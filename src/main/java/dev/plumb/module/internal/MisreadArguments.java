@@ -9,11 +9,21 @@ import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /** Finds arguments of a task that its module would take in another way than they appear. */
 public final class MisreadArguments {
+  /**
+   * A program behind those that start it, and behind their options. ssh passes an operator to a
+   * shell, and the others compare with it.
+   */
+  private static final Pattern TAKES_OPERATORS =
+      Pattern.compile(
+          "(((\\S*/)?(sudo|doas|runuser|env|timeout|nice|ionice|nohup)|-\\S*(\\s+[^-\\s]\\S*)?|\\w+=\\S*|\\d\\S*)\\s+){0,12}"
+              + "(\\S*/)?(ssh|sshpass|expr|test|\\[)\\s");
+
   private final List<Diagnostic> found = new ArrayList<>();
 
   private MisreadArguments() {}
@@ -41,14 +51,12 @@ public final class MisreadArguments {
     return all.found;
   }
 
-  /** ssh passes such words to a shell, and the others compare with them. */
   private void checkOperators(Value line) {
     String text = line.toString().strip();
     if (text.chars().noneMatch(c -> "<>|&;".indexOf(c) >= 0)
         || text.contains("<#")
         || text.contains(FreeMarkerSyntax.MARKER)
-        || text.matches(
-            "(?s)((sudo|env|timeout|-\\S+|\\w+=\\S*|\\d+)\\s+)*+(\\S*/)?(ssh|sshpass|expr|test|\\[)\\s.*")) {
+        || TAKES_OPERATORS.matcher(text).lookingAt()) {
       return;
     }
     Stream.of(text.replaceAll("\\$\\{[^}]*}|'[^']*'|\"[^\"]*\"|\\\\.", "x").split("\\s+"))
