@@ -32,6 +32,8 @@ public record Thing(
   public static final String LINE = "line";
   public static final String MEMBERSHIP = "membership of";
 
+  public static final String POSTGRES_GRANT = "PostgreSQL grant";
+
   /** A record has neither a module nor a value for it. Its address has the packets it matches. */
   public static final String UFW_RULE = "ufw rule";
 
@@ -43,7 +45,10 @@ public record Thing(
 
   private static final Pattern ACCESS_KIND =
       Pattern.compile(
-          "(.* )?(user|role|account|authorized keys?)|" + MEMBERSHIP + "|htpasswd entry");
+          "(.* )?(user|role|account|authorized keys?)|"
+              + MEMBERSHIP
+              + "|htpasswd entry|"
+              + POSTGRES_GRANT);
   private static final Pattern ACCESS_FILE =
       Pattern.compile(
           "(?s).*/(sudoers(\\.d/.*)?|doas\\.conf|authorized_(keys|principals).*|\\.?htpasswd|pg_hba\\.conf|polkit-1/rules\\.d/.*)");

@@ -3,6 +3,7 @@ package dev.plumb.builtin.database;
 import static dev.plumb.builtin.database.PostgresLogin.literal;
 import static dev.plumb.builtin.database.PostgresLogin.quoted;
 
+import dev.plumb.module.ResourceUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,16 +22,7 @@ record PostgresUserPrivileges(Optional<String> table, List<String> names) {
     List<PostgresUserPrivileges> all = new ArrayList<>();
     for (String part : text.isBlank() ? new String[0] : text.split("/")) {
       int colon = part.lastIndexOf(':');
-      String listed =
-          part.substring(colon + 1)
-              .toUpperCase(Locale.ROOT)
-              .replace(" ", "")
-              .replaceAll("\\bTEMP\\b", "TEMPORARY")
-              .replaceAll(
-                  "\\bALL(PRIVILEGES)?\\b",
-                  colon < 0
-                      ? "CREATE,CONNECT,TEMPORARY"
-                      : "SELECT,INSERT,UPDATE,DELETE,TRUNCATE,REFERENCES,TRIGGER");
+      String listed = part.substring(colon + 1).toUpperCase(Locale.ROOT).replace(" ", "");
       if (!listed.matches("[A-Z]+(,[A-Z]+)*")) {
         throw new IllegalArgumentException(
             "must have a \"priv\" such as CONNECT/orders:SELECT,INSERT");
@@ -38,7 +30,9 @@ record PostgresUserPrivileges(Optional<String> table, List<String> names) {
       all.add(
           new PostgresUserPrivileges(
               colon < 0 ? Optional.empty() : Optional.of(part.substring(0, colon)),
-              List.of(listed.split(","))));
+              Stream.of(listed.split(","))
+                  .flatMap(word -> PostgresGrants.expanded(word, colon < 0 ? "DATABASE" : "TABLE"))
+                  .toList()));
     }
     return all;
   }
@@ -57,6 +51,11 @@ record PostgresUserPrivileges(Optional<String> table, List<String> names) {
         "ARRAY(SELECT privilege_type FROM aclexplode((%s)) WHERE grantee = pg_roles.oid) @> %s"
             .formatted(list, literal("{" + String.join(",", names) + "}")),
         "GRANT %s TO %s".formatted(on(database), quoted(user)));
+  }
+
+  Stream<ResourceUse> uses(String database, String user, boolean isGranted) {
+    String object = table.map(name -> PostgresGrants.object(name, database)).orElse(database);
+    return names.stream().map(name -> PostgresGrants.use(name + " on " + object, user, isGranted));
   }
 
   String revocation(String database, String user) {

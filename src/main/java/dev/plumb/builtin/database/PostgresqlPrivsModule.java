@@ -16,6 +16,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.module.internal.StoresData;
+import dev.plumb.module.internal.UnnamedLoss;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -30,7 +31,9 @@ import java.util.stream.Stream;
 
 /** Grants privileges of PostgreSQL, or revokes them. */
 public final class PostgresqlPrivsModule
-    implements TaskModule<PostgresqlPrivsModule.Spec, Boolean>, StoresData {
+    implements TaskModule<PostgresqlPrivsModule.Spec, PostgresqlPrivsModule.Trial>,
+        UnnamedLoss.Finder<PostgresqlPrivsModule.Spec, PostgresqlPrivsModule.Trial>,
+        StoresData {
 
   private static final String ALL_IN_SCHEMA = "ALL_IN_SCHEMA";
 
@@ -207,6 +210,48 @@ public final class PostgresqlPrivsModule
               : " IN SCHEMA " + quoted(in));
     }
 
+    private Stream<String> defaultKinds() {
+      return objs.stream()
+          .map(kind -> kind.toUpperCase(Locale.ROOT))
+          .flatMap(kind ->
+              kind.equals("ALL_DEFAULT")
+                  ? Stream.of("TABLES", "SEQUENCES", "FUNCTIONS", "TYPES")
+                  : Stream.of(kind));
+    }
+
+    /** Of several kinds, each takes only its own privileges. */
+    private Optional<String> revoked(String kind, String what) {
+      if (defaultKinds().count() == 1 || what.startsWith("ALL")) {
+        return Optional.of(what);
+      }
+      return Stream.of(what.split(", "))
+          .filter(PostgresGrants.all(kind.replaceFirst("S$", ""))::contains)
+          .reduce((first, next) -> first + ", " + next);
+    }
+
+    /** Returns nothing for defaults, of which no former one stays. */
+    private Stream<String> grants() {
+      return switch (type) {
+        case DEFAULT_PRIVS -> Stream.empty();
+        case GROUP -> objs.stream().map(group -> "membership in " + group);
+        default ->
+            (objs.isEmpty() ? List.of(database) : objs)
+                .stream()
+                    .flatMap(object ->
+                        privs.stream()
+                            .flatMap(word -> PostgresGrants.expanded(word, type.name()))
+                            .map(privilege -> privilege + " on " + shown(object)));
+      };
+    }
+
+    private String shown(String object) {
+      String kind = type == Type.TABLE ? "" : type.sql().toLowerCase(Locale.ROOT) + " ";
+      String prefix = type.isInSchema() ? schema.map(name -> name + ".").orElse("") : "";
+      return type == Type.DATABASE
+          ? object
+          : kind + PostgresGrants.object(prefix + object, database);
+    }
+
     /** The statements that grant or revoke. */
     private String sql(List<String> to) {
       boolean grants = state == Presence.PRESENT;
@@ -225,19 +270,18 @@ public final class PostgresqlPrivsModule
               .map(one -> one.toUpperCase(Locale.ROOT).replace("ALTER_SYSTEM", "ALTER SYSTEM"))
               .collect(Collectors.joining(", "));
       if (type == Type.DEFAULT_PRIVS) {
-        return objs.stream()
-            .map(kind -> kind.toUpperCase(Locale.ROOT))
+        // As in Ansible, a grant replaces the defaults of its roles.
+        return defaultKinds()
             .flatMap(kind ->
-                kind.equals("ALL_DEFAULT")
-                    ? Stream.of("TABLES", "SEQUENCES", "FUNCTIONS", "TYPES")
-                    : Stream.of(kind))
-            // As in Ansible, the task replaces the defaults of its roles.
-            .map(kind ->
-                "%s REVOKE ALL ON %s FROM %s".formatted(defaults(kind), kind, names(to))
-                    + (grants
-                        ? ";\n%s GRANT %s ON %s%s%s"
-                            .formatted(defaults(kind), what, kind, roles, option)
-                        : ""))
+                grants
+                    ? Stream.of(
+                        "%s REVOKE ALL ON %s FROM %s".formatted(defaults(kind), kind, names(to)),
+                        "%s GRANT %s ON %s%s%s"
+                            .formatted(defaults(kind), what, kind, roles, option))
+                    : revoked(kind, what)
+                        .map(some ->
+                            "%s REVOKE %s ON %s%s".formatted(defaults(kind), some, kind, roles))
+                        .stream())
             .collect(Collectors.joining(";\n"));
       }
       String statement =
@@ -259,6 +303,31 @@ public final class PostgresqlPrivsModule
           state == Presence.PRESENT ? HostEffect.Kind.GRANT : HostEffect.Kind.REMOVE, subject());
     }
   }
+
+  /**
+   * What the statements would do.
+   *
+   * @param lostDefaults the default privileges that they take away
+   */
+  record Trial(boolean changesNothing, List<String> lostDefaults) {
+    static final Trial IN_SYNC = new Trial(true, List.of());
+
+    /** Compares two rows, each with a digest and then the default privileges. */
+    static Trial of(String before, String after) {
+      List<String> kept = List.of(after.split("\\|"));
+      return new Trial(
+          before.equals(after),
+          Stream.of(before.split("\\|"))
+              .skip(1)
+              .filter(entry -> !kept.contains(entry))
+              .map(entry -> entry.substring(entry.lastIndexOf(' ') + 1))
+              .distinct()
+              .toList());
+    }
+  }
+
+  private static final String DEFAULTS =
+      "SELECT string_agg(concat_ws(' ', defaclrole, defaclnamespace, defaclobjtype, grantee, privilege_type), '|' ORDER BY defaclrole, defaclnamespace, defaclobjtype, grantee, privilege_type) FROM pg_default_acl, aclexplode(defaclacl)";
 
   /** All access control lists of the database and of the server, as one digest. */
   private static final String LISTS =
@@ -305,11 +374,17 @@ public final class PostgresqlPrivsModule
                     spec.state())
                 .with("privs", spec.privs())
                 .with("grant_option", spec.grantOption()))
+        .with(
+            spec.roles().stream()
+                .flatMap(role ->
+                    spec.grants()
+                        .map(each ->
+                            PostgresGrants.use(each, role, spec.state() == Presence.PRESENT))))
         .needs(Resource.of("PostgreSQL database", spec.database()));
   }
 
   @Override
-  public Footprint footprint(Spec spec, Boolean found) {
+  public Footprint footprint(Spec spec, Trial found) {
     Footprint all =
         footprint(spec)
             .with(
@@ -325,26 +400,28 @@ public final class PostgresqlPrivsModule
 
   /** Tries the statements in a transaction that is taken back, and compares the lists. */
   @Override
-  public Probe<Boolean> probe(Spec spec) {
+  public Probe<Trial> probe(Spec spec) {
     // This catalog exists since PostgreSQL 15.
     String lists =
         spec.type() == Type.PARAMETER
             ? "SELECT md5(coalesce(string_agg(parname || paracl::text, ' ' ORDER BY parname), '')) FROM pg_parameter_acl"
-            : LISTS;
+            : spec.type() == Type.DEFAULT_PRIVS
+                ? "SELECT (%s), (%s)".formatted(LISTS, DEFAULTS)
+                : LISTS;
     String trial = String.join(";\n", "BEGIN", lists, spec.statements(), lists, "ROLLBACK");
     return Probe.output(spec.login().psql(spec.database(), trial))
         .flatMap(out -> {
           List<String> digests = out.lines().toList();
           return digests.size() == 2
-              ? Reading.of(digests.getFirst().equals(digests.getLast()))
+              ? Reading.of(Trial.of(digests.getFirst(), digests.getLast()))
               : Reading.unreadable("psql printed something that plumb does not know: " + out);
         });
   }
 
   @Override
-  public Plan<Boolean> plan(Spec spec, Boolean asWanted) {
+  public Plan<Trial> plan(Spec spec, Trial trial) {
     boolean grants = spec.state() == Presence.PRESENT;
-    return asWanted
+    return trial.changesNothing()
         ? Plan.inSync()
         : Plan.of(
             List.of(
@@ -357,16 +434,27 @@ public final class PostgresqlPrivsModule
                         spec.subject(),
                         grants ? "not all granted" : "granted",
                         grants ? "granted" : "revoked")),
-            true);
+            Trial.IN_SYNC);
   }
 
   @Override
-  public Map<String, Value> result(Spec spec, Boolean found, List<Exec> ran) {
+  public Optional<UnnamedLoss> unnamedLoss(Spec spec, Trial trial) {
+    return Optional.of(trial.lostDefaults())
+        .filter(lost -> !lost.isEmpty() && spec.state() == Presence.PRESENT)
+        .map(lost ->
+            new UnnamedLoss(
+                List.of(),
+                "%s would lose the default privileges %s. To keep them, add them to \"privs\". Otherwise revoke them first, with \"state: absent\"."
+                    .formatted(String.join(", ", spec.roles()), String.join(", ", lost))));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Trial found, List<Exec> ran) {
     return result(spec, found, found, ran);
   }
 
   @Override
-  public Map<String, Value> result(Spec spec, Boolean before, Boolean after, List<Exec> ran) {
+  public Map<String, Value> result(Spec spec, Trial before, Trial after, List<Exec> ran) {
     return Value.object("queries", PostgresSetting.statementsOf(plan(spec, before))).map();
   }
 }

@@ -55,6 +55,9 @@ public final class PostgresqlUserModule
                   "REPLICATION", "rolreplication",
                   "BYPASSRLS", "rolbypassrls")));
 
+  /** The flags that a new user lacks. */
+  private static final String POWERS = "SUPERUSER|CREATEROLE|CREATEDB|REPLICATION|BYPASSRLS";
+
   private static final String IN_USE = "objects";
 
   /** Among the differing settings if the server hides the hash of the password. */
@@ -149,6 +152,17 @@ public final class PostgresqlUserModule
       return PostgresUserPrivileges.parse(priv.orElse(""));
     }
 
+    private Stream<ResourceUse> grants() {
+      boolean exists = state == Presence.PRESENT;
+      return Stream.concat(
+          privileges().stream().flatMap(some -> some.uses(loginDb, name, exists)),
+          roleAttrFlags.stream()
+              .filter(flag -> flag.matches("(NO)?(" + POWERS + ")"))
+              .map(flag ->
+                  PostgresGrants.use(
+                      flag.replaceFirst("^NO", ""), name, exists && !flag.startsWith("NO"))));
+    }
+
     List<PostgresSetting> settings() {
       String object = "ROLE " + quoted(name);
       if (state == Presence.ABSENT) {
@@ -228,7 +242,7 @@ public final class PostgresqlUserModule
       }
       for (String written : roleAttrFlags) {
         String flag = written.strip().toUpperCase(Locale.ROOT);
-        if (flag.matches("SUPERUSER|CREATEROLE|CREATEDB|REPLICATION|BYPASSRLS")
+        if (flag.matches(POWERS)
             && effects.has(change ->
                 change.property().matches("user|flags")
                     && !List.of(change.before().split(" ")).contains(flag))) {
@@ -266,11 +280,13 @@ public final class PostgresqlUserModule
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE.with(
-        ResourceUse.of(Resource.of("PostgreSQL role", spec.name()), spec.state())
-            .with("password", spec.password())
-            .with("role_attr_flags", spec.roleAttrFlags())
-            .with("conn_limit", spec.connLimit()));
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("PostgreSQL role", spec.name()), spec.state())
+                .with("password", spec.password())
+                .with("role_attr_flags", spec.roleAttrFlags())
+                .with("conn_limit", spec.connLimit()))
+        .with(spec.grants());
   }
 
   @Override

@@ -1,6 +1,7 @@
 returns:
   queries: The statements that the task ran.
 differences:
+  - "With `default_privs`, `state: absent` revokes only `privs`, where Ansible revokes all."
   - "`queries` has the statements in plumb's spelling, and none without a change."
   - The statements are tried in a transaction that is rolled back, also in a check.
 examples: |
