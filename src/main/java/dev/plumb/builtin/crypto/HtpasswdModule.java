@@ -20,6 +20,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
+import dev.plumb.module.internal.KnownEdits;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.module.internal.ShowsLines;
 import dev.plumb.module.internal.StatedEffects;
@@ -29,6 +31,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
@@ -36,12 +39,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Manages users in a password file of a web server. */
 public final class HtpasswdModule
     implements NeedsPrograms<HtpasswdModule.Spec, HtpasswdModule.Found>,
         TaskModule<HtpasswdModule.Spec, HtpasswdModule.Found>,
         ChangesFiles<HtpasswdModule.Spec>,
+        Creation.Source<HtpasswdModule.Spec, HtpasswdModule.Found>,
         ShowsLines<HtpasswdModule.Spec, HtpasswdModule.Found> {
 
   /** How a new password is hashed. */
@@ -67,7 +72,7 @@ public final class HtpasswdModule
       @Arg(doc = "The user.", example = "monitor", aliases = "username") String name,
       @Arg(doc = "The password.", example = "${monitor_password}") Optional<Secret> password,
       @Arg(
-              doc = "How a new password is hashed.",
+              doc = "How a new password is hashed. An edit hashes the password again.",
               example = "sha512_crypt",
               defaultValue = "apr_md5_crypt",
               aliases = "hash_scheme")
@@ -77,8 +82,9 @@ public final class HtpasswdModule
       @Arg(doc = "Whether to create a missing file.", defaultValue = "true") boolean create,
       Permissions access,
       WriteOptions write,
-      FileLabels labels)
-      implements LabelledModule.Labelled, StatesEffects {
+      FileLabels labels,
+      @Canonical.Omitted KnownEdits edits)
+      implements LabelledModule.Labelled, StatesEffects, KnownEdits.Follower {
 
     Spec {
       if (!name.matches("[^:\\v]+")) {
@@ -91,6 +97,16 @@ public final class HtpasswdModule
       if (password.filter(secret -> secret.reveal().contains("\n")).isPresent()) {
         throw new IllegalArgumentException("must have a \"password\" of one line");
       }
+    }
+
+    @Override
+    public Set<String> followedArguments() {
+      return Set.of("crypt_scheme");
+    }
+
+    /** Returns whether a hash of another scheme counts as another password. */
+    boolean requiresScheme() {
+      return !edits.arguments().isEmpty();
     }
 
     FileOptions options() {
@@ -154,7 +170,11 @@ public final class HtpasswdModule
         FileEntry.exists(spec.path().parent()),
         Probe.of(
             QUERY
-                .command(spec.path().value(), spec.name(), spec.state().name())
+                .command(
+                    spec.path().value(),
+                    spec.name(),
+                    spec.state().name(),
+                    spec.requiresScheme() ? spec.cryptScheme().option : "")
                 .withInput(spec.input()),
             answer ->
                 answer.succeeded()
@@ -167,6 +187,20 @@ public final class HtpasswdModule
   @Override
   public List<ChangedPath> targets(Spec spec) {
     return List.of(spec.options().target(Optional.empty()));
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, Found found) {
+    return List.of(
+        Creation.of(
+                "%s has the user %s already".formatted(spec.path(), spec.name()),
+                found.user() == User.PRESENT,
+                "Remove the user once, with \"state: absent\".")
+            .with(
+                "crypt_scheme",
+                spec.cryptScheme(),
+                Scheme.APR_MD5_CRYPT,
+                Creation.Found.sameIf(spec.requiresScheme())));
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
 /** Signs a certificate, by its own key or by an authority's. */
 public final class X509CertificateModule
     implements DiffersFromAnsible<X509CertificateModule.Spec, DerivedFile.Found>,
-        DerivedFileModule<X509CertificateModule.Spec> {
+        DerivedFileModule<X509CertificateModule.Spec>,
+        Creation.Source<X509CertificateModule.Spec, DerivedFile.Found> {
 
   /** Who signs. */
   enum Provider {
@@ -48,6 +50,9 @@ public final class X509CertificateModule
     CREATE_IF_NOT_PROVIDED,
     NEVER_CREATE
   }
+
+  private static final String TEN_YEARS = "+3650d";
+  private static final String DIGEST = "sha256";
 
   private static final Pattern PERIOD = Pattern.compile("\\+(?:(\\d{1,5})w)?(?:(\\d{1,6})d)?");
 
@@ -67,11 +72,14 @@ public final class X509CertificateModule
       @Arg(doc = "Its passphrase.", example = "${key_passphrase}")
           Optional<Secret> privatekeyPassphrase,
       @Arg(
-              doc = "The end of its validity: from now, or as 20301231235959Z.",
+              doc = "The end of its validity: from now, or as 20301231235959Z." + Creation.DOC,
               example = "+52w",
-              defaultValue = "+3650d")
+              defaultValue = TEN_YEARS)
           String selfsignedNotAfter,
-      @Arg(doc = "The digest of its signature.", example = "sha512", defaultValue = "sha256")
+      @Arg(
+              doc = "The digest of its signature." + Creation.DOC,
+              example = "sha512",
+              defaultValue = DIGEST)
           String selfsignedDigest,
       @Arg(
               doc = "With provider ownca: the certificate of the authority.",
@@ -82,11 +90,14 @@ public final class X509CertificateModule
       @Arg(doc = "Its passphrase.", example = "${ca_passphrase}")
           Optional<Secret> owncaPrivatekeyPassphrase,
       @Arg(
-              doc = "The end of its validity: from now, or as 20301231235959Z.",
+              doc = "The end of its validity: from now, or as 20301231235959Z." + Creation.DOC,
               example = "+52w",
-              defaultValue = "+3650d")
+              defaultValue = TEN_YEARS)
           String owncaNotAfter,
-      @Arg(doc = "The digest of its signature.", example = "sha512", defaultValue = "sha256")
+      @Arg(
+              doc = "The digest of its signature." + Creation.DOC,
+              example = "sha512",
+              defaultValue = DIGEST)
           String owncaDigest,
       @Arg(doc = "Whether the certificate exists.", example = "absent", defaultValue = "present")
           Presence state,
@@ -110,11 +121,13 @@ public final class X509CertificateModule
           boolean owncaCreateAuthorityKeyIdentifier,
       @Arg(doc = "Whether the result has the certificate.") boolean returnContent,
       @Arg(
-              doc = "With provider selfsigned: the start of its validity (default: now).",
+              doc =
+                  "With provider selfsigned: the start of its validity (default: now)."
+                      + Creation.DOC,
               example = "-1d",
               aliases = "selfsigned_notBefore")
           Optional<CertificateTime> selfsignedNotBefore,
-      @Arg(doc = "The same with provider ownca.", example = "20250101000000Z")
+      @Arg(doc = "The same with provider ownca." + Creation.DOC, example = "20250101000000Z")
           Optional<CertificateTime> owncaNotBefore,
       CryptoBackend backend,
       Permissions access,
@@ -244,6 +257,30 @@ public final class X509CertificateModule
   public Probe<Optional<String>> difference(Spec spec, DerivedFile.Found found) {
     return DerivedFile.withoutBackup(
         spec.state() == Presence.ABSENT && spec.write().backup(), spec.path(), found.file());
+  }
+
+  /** Clients may trust the old certificate itself, so an edit does not replace it unasked. */
+  @Override
+  public List<Creation> creations(Spec spec, DerivedFile.Found found) {
+    if (spec.state() == Presence.ABSENT) {
+      return List.of();
+    }
+    Creation certificate =
+        Creation.of(
+            "The certificate %s exists already".formatted(spec.path()),
+            found.content() == DerivedFile.Comparison.SAME && !spec.force(),
+            "To sign a new one, apply the task once with \"force: true\".");
+    Creation.Found unknown = Creation.Found.UNKNOWN;
+    return List.of(
+        spec.isSelfSigned()
+            ? certificate
+                .with("selfsigned_not_before", spec.selfsignedNotBefore(), unknown)
+                .with("selfsigned_not_after", spec.selfsignedNotAfter(), TEN_YEARS, unknown)
+                .with("selfsigned_digest", spec.selfsignedDigest(), DIGEST, unknown)
+            : certificate
+                .with("ownca_not_before", spec.owncaNotBefore(), unknown)
+                .with("ownca_not_after", spec.owncaNotAfter(), TEN_YEARS, unknown)
+                .with("ownca_digest", spec.owncaDigest(), DIGEST, unknown));
   }
 
   @Override

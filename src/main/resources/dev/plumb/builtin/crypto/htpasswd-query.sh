@@ -1,5 +1,5 @@
 # title: password of
-# Arguments: file, user, the desired state.
+# Arguments: file, user, the desired state, the scheme that the hash must have or nothing.
 
 # include host/files/exists.sh
 is_file "$1" || { echo ABSENT; exit 0; }
@@ -16,7 +16,7 @@ case $hash in
   *) echo OTHER_PASSWORD; exit 0 ;;
 esac
 # A removal has no password, and OpenSSL 3.5 fails on an empty one.
-[ "$3" != ABSENT ] || { echo OTHER_PASSWORD; exit 0; }
+[ "$3" != ABSENT ] && [ "${4:-$scheme}" = "$scheme" ] || { echo OTHER_PASSWORD; exit 0; }
 salt=${hash#?*\$} salt=${salt%%\$*}
 new_hash=$(openssl passwd "$scheme" -salt "$salt" -stdin) || exit 2
 if [ "$new_hash" = "$hash" ]; then echo PRESENT; else echo OTHER_PASSWORD; fi

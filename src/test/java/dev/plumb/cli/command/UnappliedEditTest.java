@@ -2,6 +2,7 @@ package dev.plumb.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -277,5 +278,46 @@ class UnappliedEditTest {
     assertThat(apply(AFTER_A.replace("}", ", backup: true}"), other)).doesNotContain(WARNING);
     apply(AFTER_B, other);
     assertThat(root.resolve("f")).hasContent("a=1\nd\nb=2\nc\nend\n");
+  }
+
+  @Test
+  void hashesAPasswordAgainWithAnEditedScheme() throws IOException {
+    Needs.programs("openssl");
+    String task = "htpasswd: {path: @/users, name: ann, password: secret%s}";
+    apply(task.formatted(""));
+
+    apply(task.formatted(", crypt_scheme: sha512_crypt"));
+    String hashed = Files.readString(root.resolve("users"));
+    assertThat(hashed).startsWith("ann:$6$");
+
+    apply(task.formatted(", crypt_scheme: sha512_crypt"));
+    apply(task.formatted(""));
+    assertThat(root.resolve("users")).hasContent(hashed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "selfsigned_not_after, +30d, +365d",
+    "selfsigned_not_before, -1d, -2d",
+    "selfsigned_digest, sha384, sha512"
+  })
+  void replacesACertificateForAnEditOnlyByForce(String argument, String first, String second)
+      throws IOException {
+    Needs.programs("openssl");
+    String key = "openssl_privatekey: {path: @/key, size: 2048}";
+    String task =
+        "x509_certificate: {path: @/crt, provider: selfsigned, privatekey_path: @/key, "
+            + argument
+            + ": %s}";
+    apply(key, task.formatted(first));
+    String signed = Files.readString(root.resolve("crt"));
+
+    assertThat(refusal("apply", key, task.formatted(second)))
+        .contains(WARNING, argument, "force: true");
+    assertThat(root.resolve("crt")).hasContent(signed);
+
+    apply(key, task.formatted(second + ", force: true"));
+    assertThat(Files.readString(root.resolve("crt"))).isNotEqualTo(signed);
+    assertThat(run("check", key, task.formatted(second))).doesNotContain(WARNING);
   }
 }

@@ -70,14 +70,14 @@ public final class BlockInFileModule
               doc =
                   "A new block goes after the last line that this expression finds, or to the end"
                       + " of the file: EOF. With (?m), it may match several lines."
-                      + Creation.DOC,
+                      + " An edit moves the block.",
               example = "'^127'")
           Optional<LinePattern> insertafter,
       @Arg(
               doc =
                   "A new block goes before the last line that this expression finds, or to the"
                       + " beginning of the file: BOF."
-                      + Creation.DOC,
+                      + " An edit moves the block.",
               example = "BOF")
           Optional<LinePattern> insertbefore,
       @Arg(doc = "Whether to create a missing file and its directory.") boolean create,

@@ -10,7 +10,6 @@ import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
-import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.KnownEdits;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
@@ -51,14 +50,14 @@ record LineInFileSpec(
             doc =
                 "A new line goes after the last line that this expression finds, or to the end of"
                     + " the file: EOF."
-                    + Creation.DOC,
+                    + " An edit moves the line.",
             example = "'^# etcd'")
         Optional<LinePattern> insertafter,
     @Arg(
             doc =
                 "A new line goes before the last line that this expression finds, or to the"
                     + " beginning of the file: BOF."
-                    + Creation.DOC,
+                    + " An edit moves the line.",
             example = "BOF")
         Optional<LinePattern> insertbefore,
     @Arg(
