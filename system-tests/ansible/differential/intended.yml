@@ -10,7 +10,7 @@
 
 file:
 - {task: {attributes: RAW -A}, status: [changed, ok], reason: removing an attribute that a file lacks is no change}
-- {task: {state: link, owner: RAW 2}, file HERE/dir: [d* bin root, d* root root], file HERE/file: [l* root root dir, l* bin root dir], reason: a link has its own owner}
+- {task: {state: link, owner: RAW 2}, only: converted, file HERE/dir: [d* bin root, d* root root], file HERE/file: [l* root root dir, l* bin root dir], reason: a link has its own owner}
 command:
 - {task: {free: cat -- HERE/latin}, status: ['failed: *invalid UTF8*', changed], reason: output that is not UTF-8 contains U+FFFD}
 - {task: {cmd: ''}, status: [ok, 'failed: *must have a program to run.'], reason: an empty command is an error even if creates exists}
