@@ -72,7 +72,10 @@ class PrivateFilesTest {
   private static final String MAKE_PRIVATE_FILES =
       "authorized_key docker_login openssh_keypair openssl_privatekey";
 
-  /** Other accounts must read their files: a web server the hashes, each user of apt its lists. */
+  /**
+   * Other accounts must read their files: a web server the hashes, each user of apt its lists, for
+   * which a secret is refused.
+   */
   private static final String MAKE_PUBLIC_FILES =
       "apt_key apt_repository file hostname htpasswd locale_gen modprobe mount openssl_csr selinux sysctl x509_certificate";
 
@@ -530,5 +533,65 @@ class PrivateFilesTest {
                 "-D"))
         .contains("+ssh-ed25519 BBBB intern", "+intern ALL=(ALL) ALL", "+port 2", "+a ********")
         .doesNotContain("hush");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          path: ~out/f, mode: '0640'                | 640
+          path: ~out/f, owner: daemon               | 600
+          path: ~out/f, group: daemon               | 640
+          path: ~out, owner: daemon, recurse: true  | 600
+          """)
+  void leavesTheReaderToALaterTask(String later, String mode) throws IOException {
+    Needs.root();
+    Files.setAttribute(project.file("out"), "unix:uid", 1);
+    String tasks =
+        secretly("copy: {content: '{{ word }}', dest: ~out/f")
+            + "\n- copy: {content: a, dest: ~other}\n- file: {%s}".formatted(later);
+
+    assertThat(run(0, "apply", tasks))
+        .contains("because it has a secret")
+        .doesNotContain("Warning");
+    assertThat(mode("out/f")).isEqualTo(mode);
+    run(0, "check", tasks);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "file: {path: ~out/f, owner: root}",
+        "file: {path: ~out, mode: '0755'}",
+        "{file: {path: ~out/f, mode: '0640'}, when: false}"
+      })
+  void refusesToLockOutAReaderThatNoLaterTaskNames(String later) throws IOException {
+    Needs.root();
+    Files.setAttribute(project.file("out"), "unix:uid", 1);
+
+    assertThat(
+            run(
+                3,
+                "apply",
+                secretly("copy: {content: '{{ word }}', dest: ~out/f") + "\n- " + later))
+        .contains("Missing mode");
+    assertThat(project.file("out")).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "apt_repository: {repo: 'deb https://a:{{ word }}@apt.invalid/ b c', filename: plumb-test",
+        "deb822_repository: {name: plumb-test, uris: 'https://a:{{ word }}@apt.invalid/', suites: b, components: c"
+      })
+  void refusesAPasswordInAListThatEachUserOfAptReads(String task) throws IOException {
+    Needs.root();
+    Needs.programs("apt-get");
+
+    assertThat(run(6, "check", secretly(task))).contains("Missing mode", "/etc/apt/auth.conf.d");
+    run(2, "check", secretly(task + ", mode: '0644'"));
+    run(2, "check", secretly(task), "--ansible");
+    run(2, "check", task.replace("a:{{ word }}@", "") + "}");
   }
 }

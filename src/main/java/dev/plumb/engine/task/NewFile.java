@@ -36,8 +36,12 @@ record NewFile(
   /** In the words of a script that places a file, after the shell, its name and the source. */
   private static final int DESTINATION = 5;
 
-  /** Returns the files of changes, without those that are known to exist. */
-  static List<NewFile> in(List<Change> changes) {
+  /**
+   * Returns the files of changes, without those that are known to exist.
+   *
+   * @param isDefault whether a mode of a step is only the default of an argument
+   */
+  static List<NewFile> in(List<Change> changes, boolean isDefault) {
     Map<String, String> values = new HashMap<>();
     changes.forEach(change -> values.put(change.property(), change.after()));
     List<NewFile> all = new ArrayList<>();
@@ -45,7 +49,7 @@ record NewFile(
       if (change.before().startsWith("sha256:")) {
         continue;
       }
-      change.steps().forEach(step -> of(change, step).ifPresent(all::add));
+      change.steps().forEach(step -> of(change, step, isDefault).ifPresent(all::add));
       if (isOneOfMany(change) && !values.containsKey(property(change, "mode"))) {
         all.add(
             new NewFile(
@@ -60,10 +64,11 @@ record NewFile(
     return all;
   }
 
-  private static Optional<NewFile> of(Change change, Step step) {
+  private static Optional<NewFile> of(Change change, Step step, boolean isDefault) {
     return Optional.ofNullable(
         switch (step) {
-          case Step.Write write when write.mode().isEmpty() && write.replaces().isEmpty() ->
+          case Step.Write write
+              when (isDefault || write.mode().isEmpty()) && write.replaces().isEmpty() ->
               new NewFile(
                   change,
                   Optional.of(write.path()),
@@ -103,25 +108,24 @@ record NewFile(
     return isAccount(owner) || isAccount(group);
   }
 
-  private static boolean isAccount(String name) {
+  static boolean isAccount(String name) {
     return !List.of("", "root", "0").contains(name);
   }
 
-  FileMode privateMode() {
-    return new FileMode(isAccount(group) ? 0640 : 0600);
+  FileMode privateMode(boolean getsGroup) {
+    return new FileMode(getsGroup || isAccount(group) ? 0640 : 0600);
   }
 
-  /**
-   * Returns the steps of a change of the same plan, which create this file with the private mode.
-   */
-  List<Step> inPrivate(Change other) {
-    List<Step> steps = new ArrayList<>(other.steps().stream().map(this::inPrivate).toList());
+  /** Returns the steps of a change of the same plan, which create this file with a mode. */
+  List<Step> withMode(Change other, FileMode mode) {
+    List<Step> steps =
+        new ArrayList<>(other.steps().stream().map(step -> withMode(step, mode)).toList());
     if (other.property().equals(change.property()) && isOneOfMany(change)) {
       steps.add(
           new Step.Write(
               path.orElseThrow(),
               content.orElseThrow(),
-              Optional.of(privateMode()),
+              Optional.of(mode),
               Optional.of(owner).filter(name -> !name.isEmpty()).map(UserName::of),
               Optional.of(group).filter(name -> !name.isEmpty()).map(UserName::of),
               Optional.empty(),
@@ -131,14 +135,13 @@ record NewFile(
     return steps;
   }
 
-  private Step inPrivate(Step step) {
+  private Step withMode(Step step, FileMode mode) {
     return switch (step) {
-      case Step.Write write when path.equals(Optional.of(write.path())) ->
-          write.withMode(privateMode());
+      case Step.Write write when path.equals(Optional.of(write.path())) -> write.withMode(mode);
       case Step.Run(Command script) when lacksMode(script) ->
-          new Step.Run(script.withEnvironment(Map.of(MODE, privateMode().toString())));
+          new Step.Run(script.withEnvironment(Map.of(MODE, mode.toString())));
       case Step.Save save ->
-          new Step.Save(save.command(), save.file(), save.expected(), Optional.of(privateMode()));
+          new Step.Save(save.command(), save.file(), save.expected(), Optional.of(mode));
       case Step.Pipe(Command command, StreamSource.Archive(FileTree tree, boolean exactModes)) ->
           new Step.Pipe(
               command,

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.LintRule;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.prepare.MisreadValues;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.SecretContents;
 import dev.plumb.engine.session.HostText;
@@ -15,12 +16,15 @@ import dev.plumb.module.internal.BuiltIn;
 import dev.plumb.module.internal.ChangeWords;
 import dev.plumb.module.internal.CopiesHostFiles;
 import dev.plumb.module.internal.PlacesContents;
+import dev.plumb.module.internal.SpecValues;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +48,9 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
 
   /** With the summary of a rule, the check before an apply stops the host. */
   private static final String MISSING_MODE = LintRule.MISSING_MODE.summary();
+
+  private static final Set<String> READ_BY_ROOT =
+      Set.of("/etc/cron.d", "/etc/docker", "/etc/systemd/system/docker.service.d");
 
   private enum Reason {
     KEY("it has a private key"),
@@ -105,7 +112,7 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
         .session()
         .queryNow(RoundTrip.Cause.DEFERRED_PROBES, call.runAs(), probe)) {
       case Reading.Observed<Answers>(Answers answers) ->
-          protect(plan, changes, candidates, answers);
+          protect(plan, changes, candidates, answers, onHost);
       case Reading.Unreadable<Answers>(String why) ->
           Plan.blocked(
               "Mode of a new file unknown",
@@ -114,30 +121,44 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
   }
 
   private <T> Plan<T> protect(
-      Plan<T> plan, List<Change> planned, List<Candidate> candidates, Answers answers) {
+      Plan<T> plan,
+      List<Change> planned,
+      List<Candidate> candidates,
+      Answers answers,
+      HostCall<?, T> onHost) {
     List<Change> changes = planned;
     Optional<Reason> unnamedReader = Optional.empty();
     for (int i = 0; i < candidates.size(); i++) {
       NewFile file = candidates.get(i).file();
       Reason reason = candidates.get(i).reason();
       Site site = answers.sites().get(i);
-      boolean locksOut = !file.hasReader() && !site.reader().isEmpty();
       // In a closed directory, the usual mode lets in only those who can enter it, as its group.
       if (site.exists()
           || (site.isClosed() && !file.hasReader())
           || (reason == Reason.SOURCE && !sources().isEmpty() && !answers.hasPrivateSource())) {
         continue;
       }
-      if (locksOut && site.isCertain()) {
+      if (file.path()
+          .filter(path -> path.value().startsWith("/etc/apt/sources.list"))
+          .isPresent()) {
         return Plan.refused(
             MISSING_MODE,
-            "%s is new, and %s. With the mode 0644 each user could read it, and with 0600 only the task's user, but %s. Give the task the \"owner\" or the \"group\" that reads it, or a \"mode\"."
-                .formatted(file.path().orElseThrow(), reason.words, site.reader()));
+            "%s is new, and %s. Each user of apt must read that list, so put the login into a private file in /etc/apt/auth.conf.d. Or give the task a \"mode\"."
+                .formatted(file.path().orElseThrow(), reason.words));
       }
-      if (!file.hasReader() && site.isCertain() && mayHaveReader(file, reason)) {
-        unnamedReader = Optional.of(reason);
+      LaterAccess later = LaterAccess.of(file, onHost);
+      if (!file.hasReader() && !later.namesReader() && site.isCertain()) {
+        if (!site.reader().isEmpty()) {
+          return Plan.refused(
+              MISSING_MODE,
+              "%s is new, and %s. With the mode 0644 each user could read it, and with 0600 only the task's user, but %s. Give the task the \"owner\" or the \"group\" that reads it, or a \"mode\"."
+                  .formatted(file.path().orElseThrow(), reason.words, site.reader()));
+        }
+        if (mayHaveReader(file, reason)) {
+          unnamedReader = Optional.of(reason);
+        }
       }
-      changes = inPrivate(changes, file, reason);
+      changes = inPrivate(changes, file, file.privateMode(later.setsGroup()), reason);
     }
     unnamedReader.ifPresent(this::warn);
     return switch (plan) {
@@ -147,9 +168,9 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
     };
   }
 
-  /** Nobody expects another mode of a key or a backup, and cron reads as root. */
+  /** Nobody expects another mode of a key or a backup. */
   private boolean mayHaveReader(NewFile file, Reason reason) {
-    return file.path().isPresent() && reason != Reason.KEY && !isBackup() && !isOfCron(file);
+    return file.path().isPresent() && reason != Reason.KEY && !isBackup() && !isReadByRoot(file);
   }
 
   /** No probe finds a reader that a later task installs, or a script that a web server runs. */
@@ -165,18 +186,17 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
                         .formatted(reason.words))));
   }
 
-  private static List<Change> inPrivate(List<Change> changes, NewFile file, Reason reason) {
+  private static List<Change> inPrivate(
+      List<Change> changes, NewFile file, FileMode mode, Reason reason) {
     List<Change> all = new ArrayList<>();
     for (Change change : changes) {
-      all.add(change.as(change.property(), file.inPrivate(change)));
+      all.add(change.as(change.property(), file.withMode(change, mode)));
       if (change.property().equals(file.change().property())) {
         String property = NewFile.property(change, "mode");
         all.add(
-            Change.of(property, ChangeWords.ABSENT, file.privateMode())
+            Change.of(property, ChangeWords.ABSENT, mode)
                 .describedAs(
-                    property,
-                    ChangeWords.ABSENT,
-                    "%s, because %s".formatted(file.privateMode(), reason.words)));
+                    property, ChangeWords.ABSENT, "%s, because %s".formatted(mode, reason.words)));
       }
     }
     return all;
@@ -211,8 +231,9 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
   }
 
   private List<Candidate> candidates(List<Change> changes) {
-    return NewFile.in(changes).stream()
-        .filter(file -> file.path().isEmpty() || (!keepsModes() && (takesMode() || isOfCron(file))))
+    return NewFile.in(changes, hasDefaultMode()).stream()
+        .filter(
+            file -> file.path().isEmpty() || (!keepsModes() && (takesMode() || isReadByRoot(file))))
         .flatMap(file -> reason(file).map(why -> new Candidate(file, why)).stream())
         .toList();
   }
@@ -223,8 +244,17 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
         || call.module().argReader().args().stream().anyMatch(arg -> arg.name().equals("mode"));
   }
 
-  private static boolean isOfCron(NewFile file) {
-    return file.path().filter(path -> path.parent().value().equals("/etc/cron.d")).isPresent();
+  private boolean hasDefaultMode() {
+    return BuiltIn.hasSpec(call.spec().getClass())
+        && call.module().argReader().args().stream()
+            .anyMatch(arg -> arg.name().equals("mode") && !arg.defaultValue().isEmpty())
+        && SpecValues.word(call.spec(), "mode").equals("0644")
+        && MisreadValues.arguments(call.instance().task()) instanceof Value.Entries written
+        && written.get("mode").isEmpty();
+  }
+
+  private static boolean isReadByRoot(NewFile file) {
+    return file.path().filter(path -> READ_BY_ROOT.contains(path.parent().value())).isPresent();
   }
 
   private Optional<Reason> reason(NewFile file) {

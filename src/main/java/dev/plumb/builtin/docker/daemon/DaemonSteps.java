@@ -5,7 +5,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Content;
-import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -35,7 +34,7 @@ final class DaemonSteps {
         new Step.Write(
             file,
             Content.utf8(text(settings)),
-            Optional.of(FileMode.of("0644")),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             mayValidate
@@ -51,7 +50,7 @@ final class DaemonSteps {
         ? List.of(Step.run("rm", "-f", "--", path.value()), daemonReload())
         : List.of(
             Step.run("mkdir", "-p", "--", path.parent().value()),
-            Step.Write.of(path, Content.utf8(text.get()), Optional.of(FileMode.of("0644"))),
+            Step.Write.of(path, Content.utf8(text.get()), Optional.empty()),
             daemonReload());
   }
 
