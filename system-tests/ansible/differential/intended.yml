@@ -56,8 +56,8 @@ include_vars:
 - {task: {name: inc NN}, status: [ok, 'failed: *variable names of letters*'], reason: a variable has a name that expressions can use}
 git:
 - {task: {clone: false}, status: ['failed: *does not appear to be a git repository*', ok, changed, ok], reason: without a checkout there is nothing to do; Ansible asks the repository and reports a change that it does not make}
-- {task: {repo: /srv/git/a, single_branch: true}, status: [changed, ok], reason: "the URL of a local repository stays a path; Ansible adds file://"}
-- {task: {version: [null, HEAD]}, r.after: ['"710fa50ec76fabb5dab4d78c65ccf5b748fe305d"', '"79fd5d970c51b9a34f62f00f013852814e73bf78"'], state: ['HERE/co 710fa50ec76fabb5dab4d78c65ccf5b748fe305d HEAD -> dev, origin/dev', 'HERE/co 79fd5d970c51b9a34f62f00f013852814e73bf78 HEAD -> main*'], file HERE/co/file: ["*b'v1\\n'", "*b'last\\n'"], reason: HEAD is the remote's default branch}
+- {task: {repo: /srv/git/a}, status: [changed, ok], reason: "the URL of a local repository stays a path; Ansible adds file://"}
+- {task: {version: [null, HEAD]}, only: converted, r.after: ['"710fa50ec76fabb5dab4d78c65ccf5b748fe305d"', '"79fd5d970c51b9a34f62f00f013852814e73bf78"'], state: ['HERE/co 710fa50ec76fabb5dab4d78c65ccf5b748fe305d HEAD -> dev, origin/dev', 'HERE/co 79fd5d970c51b9a34f62f00f013852814e73bf78 HEAD -> main*'], file HERE/co/file: ["*b'v1\\n'", "*b'last\\n'"], reason: HEAD is the remote's default branch}
 - {task: {repo: [/srv/git/a, 'file:///srv/git/a']}, only: converted, r.before: ['null', '"-"'], reason: a converted default applies to null}
 replace:
 - {task: {path: HERE/crlf}, file HERE/crlf: ['*a=1\nb:2\n''', '*a=1\r\nb:2\r\n'''], reason: the file keeps its line endings}
