@@ -47,7 +47,12 @@ class BenchmarkCountsLabTest {
   private static final Counts FIRST_RUN = new Counts(6, 158_433, 235);
   private static final Counts IN_SYNC = new Counts(1, 22_429, 34);
   private static final Counts EDITS = new Counts(4, 268_954, 115);
+  private static final Counts RECURSE = new Counts(8, 118_648, 161);
+  private static final Counts CHANGED_TREE = new Counts(10, 107_927, 115);
   private static final double TOLERANCE = 1.05;
+
+  /** The traced connection makes no new login, which a safe change of the packet filter needs. */
+  private static final String PLAIN = "--no-safe --no-validate --keep-undo 0";
 
   private static final String HOST = "node0";
 
@@ -72,9 +77,9 @@ class BenchmarkCountsLabTest {
             .replace("name: containerd", "name: systemd-networkd")
             .replace("etcd-server", "iptables");
 
-    assertAtMost(apply(playbook, 34), FIRST_RUN);
-    assertAtMost(apply(playbook, 0), IN_SYNC);
-    assertThat(Preparations.during(() -> apply(playbook, 0), folder))
+    assertAtMost(apply(playbook, 34, PLAIN), FIRST_RUN);
+    assertAtMost(apply(playbook, 0, PLAIN), IN_SYNC);
+    assertThat(Preparations.during(() -> apply(playbook, 0, PLAIN), folder))
         .as("one for each task")
         .isEqualTo(40);
   }
@@ -90,10 +95,56 @@ class BenchmarkCountsLabTest {
                 - lineinfile: {path: /etc/hosts, line: "10.9.0.1 svc${item}"}
                   loop: ${0..<300}
             """,
-            1);
+            1,
+            PLAIN);
 
     assertThat(output(HOST, "grep -c ' svc' /etc/hosts")).isEqualTo("300");
     assertAtMost(counts, EDITS);
+  }
+
+  @Test
+  void givesATreeAwayWithFewerProcessesThanItHasEntries() throws IOException {
+    output(
+        HOST,
+        "for d in $(seq 50); do mkdir -p /srv/app/$d && for f in $(seq 6); do echo >/srv/app/$d/$f; done; done");
+
+    Counts counts =
+        apply(
+            """
+            - hosts: cluster
+              gather_facts: false
+              tasks:
+                - file: {path: /srv/app, state: directory, recurse: true, owner: www-data, group: www-data, mode: 'u=rwX,g=rX,o='}
+            """,
+            1,
+            "");
+
+    assertThat(output(HOST, "find /srv/app ! -user www-data -o ! -group www-data -o -perm /007"))
+        .isEmpty();
+    assertAtMost(counts, RECURSE);
+  }
+
+  @Test
+  void replacesTheFilesOfATreeInOneStream() throws IOException {
+    output(HOST, "mkdir /srv/www && for n in $(seq 150); do echo old >/srv/www/$n; done");
+    Path site = Files.createDirectory(folder.resolve("site"));
+    for (int i = 1; i <= 150; i++) {
+      Files.writeString(site.resolve(Integer.toString(i)), "new\n");
+    }
+
+    Counts counts =
+        apply(
+            """
+            - hosts: cluster
+              gather_facts: false
+              tasks:
+                - copy: {src: site/, dest: /srv/www}
+            """,
+            1,
+            "");
+
+    assertThat(output(HOST, "cat /srv/www/* | uniq -c").strip()).isEqualTo("150 new");
+    assertAtMost(counts, CHANGED_TREE);
   }
 
   private static void assertAtMost(Counts found, Counts limit) {
@@ -110,7 +161,7 @@ class BenchmarkCountsLabTest {
     return count > limit / 2 && count <= limit * TOLERANCE;
   }
 
-  private Counts apply(String playbook, int changed) throws IOException {
+  private Counts apply(String playbook, int changed, String options) throws IOException {
     Path site = Files.writeString(folder.resolve("site.yml"), playbook);
     Path inventory = Files.writeString(folder.resolve("hosts.ini"), "[cluster]\n" + HOST + "\n");
     output(HOST, "rm -rf %1$s && mkdir %1$s".formatted(TRACES));
@@ -126,7 +177,7 @@ class BenchmarkCountsLabTest {
                       new ShellHost(target, connection, Timeouts.DEFAULT, new OutputMemory()));
                   return hosts.getLast();
                 }))
-        .run("apply", site.toString(), "-i", inventory.toString());
+        .run("apply %s -i %s %s".formatted(site, inventory, options).split(" "));
 
     assertThat(printed.toString(StandardCharsets.UTF_8))
         .contains(" changed=%d unknown=0 skipped=0 failed=0".formatted(changed));

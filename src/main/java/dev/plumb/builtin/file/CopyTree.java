@@ -48,7 +48,7 @@ record CopyTree(
     this(spec, source, false, false, Map.of());
   }
 
-  /** More missing entries than these are created together. */
+  /** More missing entries than these are created together, and more changed ones replaced. */
   private static final int MOST_ALONE = 10;
 
   /** Around each entry: an earlier change of the same plan makes it. */
@@ -89,6 +89,7 @@ record CopyTree(
     TreeUpload together = new TreeUpload();
     boolean hasMany = createsTogether(found.below());
     int firstOfMany = 0;
+    TreeReplacement replaced = new TreeReplacement(found.below().getFirst().entry());
     Optional<FileMode> usual = usualFolderMode();
     Set<String> alone = foldersAlone(usual);
     for (int i = 0; i < entries.size(); i++) {
@@ -110,6 +111,9 @@ record CopyTree(
             firstOfMany = together.isEmpty() ? changes.size() : firstOfMany;
             together.add(entry, mode(entry));
           }
+          if (entry instanceof FileTree.Entry.File file && needed.size() == 1 && writesPlainly()) {
+            replaced.offer(changes.size(), file, needed.getFirst(), now.entry());
+          }
           String prefix = i == 0 ? "" : entry.path() + " ";
           needed.stream()
               .map(c -> c.as(prefix + c.property(), one ? c.steps() : List.of()))
@@ -121,6 +125,7 @@ record CopyTree(
         }
       }
     }
+    replaced.join(changes, path(entries.getFirst()), MOST_ALONE);
     if (!together.isEmpty()) {
       Step step =
           together.step(
@@ -183,6 +188,13 @@ record CopyTree(
             > MOST_ALONE
         && !spec.follow()
         && spec.validation().validate().isEmpty();
+  }
+
+  private boolean writesPlainly() {
+    return !spec.follow()
+        && spec.validation().validate().isEmpty()
+        && !spec.write().backup()
+        && !spec.write().unsafeWrites();
   }
 
   private Optional<FileMode> mode(FileTree.Entry entry) {

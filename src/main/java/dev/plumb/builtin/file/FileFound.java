@@ -98,6 +98,10 @@ record FileFound(
     return new FileFound(entry, above, source, below, isOccupied, unset, inside);
   }
 
+  FileFound withoutBelow() {
+    return new FileFound(entry, above, source, List.of(), isOccupied, unsetTimes, inside);
+  }
+
   FileFound withInside(Optional<FileEntry> changed) {
     return new FileFound(entry, above, source, below, isOccupied, unsetTimes, changed);
   }

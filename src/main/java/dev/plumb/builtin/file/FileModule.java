@@ -9,6 +9,7 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TreeEntry;
+import dev.plumb.host.files.TreePermissions;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.EarlierTasks;
@@ -188,6 +189,14 @@ public final class FileModule
     };
   }
 
+  /**
+   * A program may have created files meanwhile, and the steps have reported what they could not do.
+   */
+  @Override
+  public Plan<FileFound> recheck(FileSpec spec, FileFound after) {
+    return plan(spec, after.withoutBelow());
+  }
+
   @Override
   public List<Creation> creations(FileSpec spec, FileFound found) {
     // The probe follows a symbolic link, which then looks like a hard one.
@@ -240,10 +249,9 @@ public final class FileModule
   private static Plan<FileFound> planDirectory(FileSpec spec, FileFound found) {
     return switch (found.entry()) {
       case FileEntry.Directory directory -> {
-        List<Change> changes = new ArrayList<>(spec.access().changes(spec.path(), directory));
-        changes.addAll(TreeEntry.changes(found.below(), spec.access()));
         yield Plan.of(
-            changes,
+            new TreePermissions(new TreeEntry(spec.path(), directory), found.below(), spec.access())
+                .changes(),
             new FileFound(
                 spec.access().appliedTo(directory),
                 found.above(),

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.host.files.Permissions;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
@@ -13,11 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates many files of a directory with one step: writing each alone takes several processes. */
+/** Writes many files of a directory with one step: writing each alone takes several processes. */
 final class TreeUpload {
 
   private static final ShellScript UNPACK =
       ShellScript.of(TreeUpload.class, "tree-upload-unpack.sh");
+
+  private static final ShellScript REPLACE =
+      ShellScript.of(TreeUpload.class, "tree-upload-replace.sh");
 
   private final List<FileTree.Entry> entries = new ArrayList<>();
 
@@ -46,19 +50,32 @@ final class TreeUpload {
    * @param access what was asked for; without a mode, the host's umask decides
    */
   Step step(RemotePath root, Permissions access, Optional<FileMode> folderMode) {
-    List<FileTree.Entry> all = new ArrayList<>(entries);
-    all.add(new FileTree.Entry.File("end", Content.utf8(""), new FileMode(0600)));
     String owner =
         access.owner().map(Object::toString).orElse("")
             + access.group().map(group -> ":" + group).orElse("");
+    return pipe(
+        root,
+        UNPACK.command(
+            root.value(),
+            owner,
+            access.mode().isPresent() ? "" : "+r",
+            folderMode.map(FileMode::toString).orElse("=rwx")));
+  }
+
+  /**
+   * Returns the step that replaces the content of the files that were added with their modes.
+   *
+   * @param owner the numbers of their user and group
+   */
+  Step replacement(RemotePath root, String owner) {
+    return pipe(root, REPLACE.command(root.value(), owner));
+  }
+
+  private Step pipe(RemotePath root, Command script) {
+    List<FileTree.Entry> all = new ArrayList<>(entries);
+    all.add(new FileTree.Entry.File("end", Content.utf8(""), new FileMode(0600)));
     return new Step.Pipe(
-        UNPACK
-            .command(
-                root.value(),
-                owner,
-                access.mode().isPresent() ? "" : "+r",
-                folderMode.map(FileMode::toString).orElse("=rwx"))
-            .withTimeout(Duration.ofMinutes(30)),
+        script.withTimeout(Duration.ofMinutes(30)),
         new StreamSource.Archive(new FileTree(root.name(), all), true));
   }
 }

@@ -3,22 +3,21 @@ package dev.plumb.host.files;
 import dev.plumb.change.Change;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Samples;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Something below a directory that is kept with {@code recurse}. */
 public record TreeEntry(RemotePath path, FileEntry.Present entry) {
-
-  /** More paths than this go to another process: a command line has an end. */
-  private static final int MAX_PATHS_PER_COMMAND = 200;
 
   public static Probe<List<TreeEntry>> probe(RemotePath directory) {
     return Probe.of(
@@ -71,60 +70,31 @@ public record TreeEntry(RemotePath path, FileEntry.Present entry) {
     return Reading.of(List.copyOf(found));
   }
 
-  /** The changes that give all of them the requested values: one for each property. */
+  /**
+   * The changes that give all of them the requested values: one for each property, without steps.
+   */
   public static List<Change> changes(List<TreeEntry> all, Permissions access) {
-    Map<String, Map<String, List<String>>> moves = new LinkedHashMap<>();
-    Map<String, List<String>> after = new LinkedHashMap<>();
+    Map<String, List<String>> paths = new LinkedHashMap<>();
+    Map<String, SortedSet<String>> reached = new HashMap<>();
     for (TreeEntry one : all) {
       for (Change change : access.changes(one.path, one.entry)) {
-        for (Step step : change.steps()) {
-          if (step instanceof Step.Run(Command command)) {
-            List<String> words = command.words();
-            String prefix = String.join("\0", words.subList(0, words.size() - 1));
-            moves
-                .computeIfAbsent(change.property(), _ -> new LinkedHashMap<>())
-                .computeIfAbsent(prefix, _ -> new ArrayList<>())
-                .add(words.getLast());
-            after.computeIfAbsent(change.property(), _ -> new ArrayList<>()).add(change.after());
-          }
-        }
+        paths.computeIfAbsent(change.property(), _ -> new ArrayList<>()).add(one.path.value());
+        reached.computeIfAbsent(change.property(), _ -> new TreeSet<>()).add(change.after());
       }
     }
     List<Change> changes = new ArrayList<>();
-    moves.forEach((property, byPrefix) -> {
-      List<Step> steps = new ArrayList<>();
-      byPrefix.forEach((prefix, paths) -> steps.addAll(steps(prefix, paths)));
-      List<String> reached = after.getOrDefault(property, List.of());
+    paths.forEach((property, differing) -> {
       Change counted =
           Change.of(
               property + " below",
-              reached.size() + " of " + all.size() + " differ",
-              String.join(" or ", reached.stream().distinct().sorted().toList()),
-              steps.toArray(Step[]::new));
-      String some = Samples.of(byPrefix.values().stream().flatMap(List::stream).sorted().toList());
+              differing.size() + " of " + all.size() + " differ",
+              String.join(" or ", reached.getOrDefault(property, new TreeSet<>())));
+      String some = Samples.of(differing.stream().sorted().toList());
       changes.add(
           counted.describedAs(
               counted.property(), counted.before() + " (" + some + ")", counted.after()));
     });
     return changes;
-  }
-
-  /** One command for each directory, or more when it holds many paths. */
-  private static List<Step> steps(String prefix, List<String> paths) {
-    Map<RemotePath, List<String>> byFolder = new LinkedHashMap<>();
-    for (String path : paths) {
-      byFolder.computeIfAbsent(RemotePath.of(path).parent(), _ -> new ArrayList<>()).add(path);
-    }
-    List<Step> steps = new ArrayList<>();
-    for (List<String> inFolder : byFolder.values()) {
-      for (int from = 0; from < inFolder.size(); from += MAX_PATHS_PER_COMMAND) {
-        List<String> words = new ArrayList<>(List.of(prefix.split("\0")));
-        words.addAll(
-            inFolder.subList(from, Math.min(inFolder.size(), from + MAX_PATHS_PER_COMMAND)));
-        steps.add(new Step.Run(Command.of(words)));
-      }
-    }
-    return steps;
   }
 
   public static List<TreeEntry> appliedTo(List<TreeEntry> all, Permissions access) {

@@ -25,7 +25,7 @@ import java.util.function.Function;
  * <pre>
  * J WORDS      written by plumb; the first word is a constant of this class
  * P PATH       the following lines describe it: M missing, S mode and owner, L target, X extended
- *              attributes, C name of the copy, T all below it follows, H secret, ! why not saved
+ *              attributes, C path of the copy within the run's directory, T all below it follows, H secret, ! why not saved
  * DIGEST NAME  of a copy or a path
  * A            the new states follow
  * E            ends the former or the new states of a batch

@@ -1,20 +1,24 @@
 # title: note the new state
-# shellcheck disable=SC2170,SC2086 # plumb puts a number in place of MAX_ENTRIES; counters need no quotes
+# shellcheck disable=SC2170,SC2086,SC2059 # plumb puts a number in place of MAX_ENTRIES; counters need no quotes; $plain has no %
 # usage: RUN.PROJECT.HOST
 # Describes the paths that save-before.sh has noted, and what is below its trees now.
 # include undo-directory.sh
 # include restore/describe.sh
+# include many-states.sh
 newline='
 '
-present='' files='' count=0
+present='' files='' marked='' count=0
 
 # Describes the gathered paths. The lists stay short, for the limit on arguments.
 flush() {
   IFS=$newline
   [ -z "$present" ] || stat -c "P %n${newline}S %f %u %g" -- $present
   [ -z "$files" ] || sha256sum -- $files
+  set -- $marked
   unset IFS
-  present='' files='' count=0
+  if [ $# -gt 1 ] && are_plain "$@"; then printf "P %s\n$plain\n" "$@"; flags_of "$@"
+  else for marked_path; do say "P $marked_path"; extended "$marked_path"; done; fi
+  present='' files='' marked='' count=0
 } 2>/dev/null
 
 add() {
@@ -29,9 +33,9 @@ set -f
 say A
 while IFS= read -r line; do
   how=${line%%/*} path=/${line#*/}
+  case $how in *x*) [ ! -e "$path" ] || [ -L "$path" ] || marked=$marked$path$newline ;; esac
   add "$path"
   [ -e "$path" ] && [ ! -L "$path" ] || continue
-  case $how in *x*) say "P $path"; extended "$path" ;; esac
   case $how in *c*t) [ -d "$path" ] || continue ;; *) continue ;; esac
   IFS=$newline
   # shellcheck disable=SC2046 # split on purpose

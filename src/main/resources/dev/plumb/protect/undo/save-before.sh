@@ -10,6 +10,8 @@
 # include restore/describe.sh
 # include restore/copy-access-list.sh
 # include room.sh
+# include many-states.sh
+# include save-many.sh
 
 # These statuses pass through the subshells.
 give_up() { chmod +t "$log_dir"; exit 3; }
@@ -22,19 +24,24 @@ note() {
   printf '%s\n' "$how$1" >>"$log_dir/pending" || give_up
 }
 
-# copy SIZE PATH: keeps the open file, with its owner and extended attributes.
-copy() {
+read_size() {
   used=0 copies=0 removed=0
   [ ! -s "$log_dir/size" ] || read -r used copies removed <"$log_dir/size"
+  removed=${removed:-0}
+}
+
+# copy SIZE PATH: keeps the open file, with its owner and extended attributes.
+copy() {
+  read_size
   case $how in
     # A removal is often meant to free the disk.
-    *r*) removed=$((${removed:-0} + $1)); [ $removed -le MAX_BYTES ] || { say '! size'; return; } ;;
+    *r*) removed=$((removed + $1)); [ $removed -le MAX_BYTES ] || { say '! size'; return; } ;;
     *) has_room "$1" || { lacks_space "$2"; return; } ;;
   esac
   used=$((used + $1)) copies=$((copies + 1))
   target=$log_dir/$batch.$copies
   # The file is not truncated: if it lost its numbers, the next copy would replace an earlier one.
-  echo "$used $copies ${removed:-0}" 1<>"$log_dir/size" && { linked "$1" || copied; } && say "C ${target##*/}" && return
+  echo "$used $copies $removed" 1<>"$log_dir/size" && { linked "$1" || copied; } && say "C ${target##*/}" && return
   rm -f -- "$target"
   lacks_space "$2"
 }
@@ -49,7 +56,7 @@ linked() {
 }
 # A service can name the file through a link, as the task does.
 lacks_space() {
-  if is_needed "$how" "$1" || is_needed "$how" "/${argument#*/}"; then exit 4; fi
+  if is_needed "$how" "$1" || is_needed "$how" "$each_path"; then exit 4; fi
   say '! space'
 }
 
@@ -76,10 +83,18 @@ below() {
   entries=$(find "$1" -mindepth 1 '(' -name '*[[:cntrl:]]*' -prune -exec echo '?' ';' -o -print ')' | sed -n 'p; MAX_ENTRIES{s/.*/?/p;q;}')
   case $newline$entries in *"$newline?"*) say '! entries'; return ;; esac
   say T
-  [ -z "$entries" ] || printf '%s\n' "$entries" | while IFS= read -r each; do
+  [ "$entries" ] || return 0
+  (
     how=${how%t}
-    existing "$each" || unsaved
-  done || exit
+    with_lines states "$entries"
+    status=$?
+    [ $status = 1 ] || exit $status
+    with_lines save_below "$entries"
+  ) || exit
+}
+save_below() {
+  for each; do gather "$each" || { save_gathered; existing "$each" || unsaved; }; done
+  save_gathered
 }
 
 # save PATH: resolves the existing part of the path as a change does, and notes the missing directories.
@@ -107,6 +122,12 @@ save() {
   elif [ -d "$1" ]; then
     case $how in *t) below "$1" ;; esac
   fi
+}
+
+save_each() {
+  for each_path; do
+    save "$each_path" || say "P $(printf %s "$each_path" | tr '[:cntrl:]' '?')" '! access'
+  done
 }
 
 # trim COUNT KIND DIRECTORY...: removes all but the last ones of a kind, so that no empty log evicts a state,
@@ -144,8 +165,9 @@ fi
 shift 4
 for argument; do
   how=${argument%%/*}
-  save "/${argument#*/}" || say "P $(printf %s "/${argument#*/}" | tr '[:cntrl:]' '?')" '! access'
+  gather "/${argument#*/}" || { save_gathered; save_each "/${argument#*/}"; }
 done
+save_gathered
 cd "$log_dir" && set -- "$batch".* && [ -e "$1" ] && { sha256sum -- "$@" || give_up; }
 say E
 arguments=
