@@ -591,6 +591,12 @@ class PrivateFilesTest {
 
     assertThat(run(6, "check", secretly(task))).contains("Missing mode", "/etc/apt/auth.conf.d");
     run(2, "check", secretly(task + ", mode: '0644'"));
+    run(
+        2,
+        "check",
+        secretly(task)
+            + "\n- file: {path: /etc/apt/sources.list.d/plumb-test.%s, mode: '0640'}"
+                .formatted(task.startsWith("apt") ? "list" : "sources"));
     run(2, "check", secretly(task), "--ansible");
     run(2, "check", task.replace("a:{{ word }}@", "") + "}");
   }

@@ -160,6 +160,8 @@ class UnmeantPlaybooksTest {
           hour: "0"          ¦ cron: {name: a, job: b, minute: 30, weekday: 0}
           hour: "0"          ¦ cron: {name: a, job: b, minute: 30, day: 1}
           with its content   ¦ file: {path: '${top}/sites', state: absent, recurse: false}
+          follow: true       ¦ file: {path: '${top}/a', src: sites, state: link, mode: '0777'}
+          follow: true       ¦ file: {path: '${top}/a', src: sites, state: link, mode: 0777}
           "shell"            ¦ command: {cmd: 'true', executable: /bin/bash}
           the whole entry    ¦ acl: {path: '${top}/ports', etype: user, entity: root, permissions: w, state: absent}
           """)
@@ -365,6 +367,9 @@ class UnmeantPlaybooksTest {
         "file: {path: '${top}/old<#if empty != \"\">/${empty}</#if>', state: absent}",
         "lineinfile: {path: '${top}/ports', regexp: '^${empty}shop', state: absent}",
         "command: echo 'a > b' \"|\" a|b ${port gt 1}",
+        "file: {path: '${top}/a', src: sites, state: link, mode: '0777', follow: true}",
+        "file: {path: '${top}/a', src: sites, state: link, mode: '0777', follow: false}",
+        "file: {path: '${top}/a', src: sites, state: link, mode: '0755'}",
         "command: expr 2 > 1",
         "command: env LC_ALL=C /usr/bin/expr 2 > 1",
         "command: timeout 5 expr 2 > 1",
@@ -433,5 +438,17 @@ class UnmeantPlaybooksTest {
 
     assertThat(project.output()).contains("Block has no end");
     assertThat(project.file("a")).content().isEqualTo(former);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"regexp", "search_string"})
+  void replacesNoLineForAnEmptyExpression(String argument) {
+    assertThat(
+            apply(
+                "lineinfile: {path: '${top}/ports', %s: '${empty}', line: wiki 82}"
+                    .formatted(argument)))
+        .as(project::output)
+        .isZero();
+    assertThat(project.file("ports")).hasContent("shop 80\nblog 81\nwiki 82\n");
   }
 }

@@ -50,7 +50,7 @@ public final class CommandModule
               example = "false")
           Optional<Boolean> expandArgumentVars,
       @Arg(
-              doc = "Accepted for Ansible compatibility; ignored: no shell runs the program.",
+              doc = "Refused, since no shell runs the program; ignored in Ansible content.",
               example = "/bin/bash")
           Optional<String> executable,
       CommandOptions options,

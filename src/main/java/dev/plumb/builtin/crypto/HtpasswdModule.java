@@ -225,7 +225,10 @@ public final class HtpasswdModule
               "user " + spec.name(),
               switch (found.user()) {
                 case ABSENT -> "absent";
-                case OTHER_PASSWORD -> present ? "another password" : "present";
+                case OTHER_PASSWORD ->
+                    !present
+                        ? "present"
+                        : spec.requiresScheme() ? "another hash" : "another password";
                 case PRESENT -> "present";
               },
               present ? "present" : "absent",

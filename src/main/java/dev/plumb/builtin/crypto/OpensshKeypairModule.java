@@ -20,6 +20,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.WrittenArguments;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.MakesOnlyCopy;
 import dev.plumb.module.internal.NeedsPrograms;
 import dev.plumb.module.internal.StatedEffects;
@@ -47,7 +48,8 @@ import java.util.regex.Pattern;
 public final class OpensshKeypairModule
     implements NeedsPrograms<OpensshKeypairModule.Spec, OpensshKeypairModule.Found>,
         TaskModule<OpensshKeypairModule.Spec, OpensshKeypairModule.Found>,
-        ChangesFiles<OpensshKeypairModule.Spec> {
+        ChangesFiles<OpensshKeypairModule.Spec>,
+        Creation.Source<OpensshKeypairModule.Spec, OpensshKeypairModule.Found> {
 
   /** The type of a key. */
   enum KeyType {
@@ -68,7 +70,8 @@ public final class OpensshKeypairModule
           KeyType type,
       @Arg(doc = "Its size in bits. Default: ssh-keygen's default.", example = "4096")
           Optional<Integer> size,
-      @Arg(doc = "The comment of a new key.", example = "backups") Optional<String> comment,
+      @Arg(doc = "The comment of the key." + Creation.DOC, example = "backups")
+          Optional<String> comment,
       @Arg(doc = "Whether to replace an existing key. Always a change.") boolean force,
       @Arg(
               doc =
@@ -182,6 +185,24 @@ public final class OpensshKeypairModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "openssh_keypair", Spec.class, "Creates an SSH key without a passphrase on the host.");
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, Found found) {
+    if (spec.state() == Presence.ABSENT) {
+      return List.of();
+    }
+    boolean isReplaced = spec.force() || spec.regenerate() == KeyRegeneration.ALWAYS;
+    String line = found.key().map(Key::publicKey).orElse("").strip();
+    return List.of(
+        Creation.of(
+                "The key %s exists already".formatted(spec.path()),
+                !isReplaced && found.key().filter(spec::accepts).isPresent(),
+                "Change its comment with \"ssh-keygen -c\".")
+            .with(
+                "comment",
+                spec.comment(),
+                Creation.Found.sameIf(line.endsWith(" " + spec.comment().orElse("")))));
   }
 
   @Override

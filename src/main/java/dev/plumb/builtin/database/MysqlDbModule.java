@@ -11,6 +11,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
 import dev.plumb.module.internal.StoresData;
@@ -33,7 +34,9 @@ import java.util.stream.Stream;
 
 /** Manages databases of MySQL and MariaDB. */
 public final class MysqlDbModule
-    implements TaskModule<MysqlDbModule.Spec, Set<String>>, StoresData {
+    implements TaskModule<MysqlDbModule.Spec, Set<String>>,
+        Creation.Source<MysqlDbModule.Spec, Set<String>>,
+        StoresData {
 
   /** What happens to a database. */
   enum State {
@@ -62,8 +65,11 @@ public final class MysqlDbModule
                       + " ends in .gz, .bz2, .xz or .zst. Only its owner may read a new one.",
               example = "/var/backups/app.sql.gz")
           Optional<RemotePath> target,
-      @Arg(doc = "The character set of a new one.", example = "utf8mb4") Optional<String> encoding,
-      @Arg(doc = "The collation of a new one.", example = "utf8mb4_unicode_ci")
+      @Arg(
+              doc = "The character set of a database, a dump or an import." + Creation.DOC,
+              example = "utf8mb4")
+          Optional<String> encoding,
+      @Arg(doc = "The collation." + Creation.DOC, example = "utf8mb4_unicode_ci")
           Optional<String> collation,
       MysqlLogin login,
       @Arg(
@@ -151,6 +157,20 @@ public final class MysqlDbModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("mysql_db", Spec.class, "Manages databases of MySQL and MariaDB.");
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, Set<String> existing) {
+    return spec.name().stream()
+        .filter(_ -> spec.state() == State.PRESENT)
+        .map(name ->
+            Creation.of(
+                    "The database %s exists already".formatted(name),
+                    existing.contains(name),
+                    "Change it with ALTER DATABASE, and convert each of its tables.")
+                .with("encoding", spec.encoding(), Creation.Found.UNKNOWN)
+                .with("collation", spec.collation(), Creation.Found.UNKNOWN))
+        .toList();
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.WrittenArguments;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.module.internal.DiffersFromAnsible;
 import dev.plumb.module.internal.StatedEffects;
 import dev.plumb.module.internal.StatesEffects;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
 /** Creates and removes partitions. */
 public final class PartedModule
     implements DiffersFromAnsible<PartedModule.Spec, PartedModule.Disk>,
-        TaskModule<PartedModule.Spec, PartedModule.Disk> {
+        TaskModule<PartedModule.Spec, PartedModule.Disk>,
+        Creation.Source<PartedModule.Spec, PartedModule.Disk> {
 
   enum State {
     PRESENT,
@@ -76,9 +78,15 @@ public final class PartedModule
               example = "primary",
               defaultValue = "primary")
           Type partType,
-      @Arg(doc = "Where a new partition begins.", example = "1MiB", defaultValue = "0%")
+      @Arg(
+              doc = "Where the partition begins." + Creation.DOC,
+              example = "1MiB",
+              defaultValue = "0%")
           String partStart,
-      @Arg(doc = "Where a new partition ends.", example = "20GiB", defaultValue = "100%")
+      @Arg(
+              doc = "Where the partition ends." + Creation.DOC,
+              example = "20GiB",
+              defaultValue = "100%")
           String partEnd,
       @Arg(doc = "Its name in a table of type gpt.", example = "data") Optional<String> name,
       @Arg(doc = "Its flags, such as boot, lvm or raid.", example = "[lvm]") List<String> flags,
@@ -162,6 +170,19 @@ public final class PartedModule
         spec.state() == State.PRESENT && !spec.flags().isEmpty() && !others.isEmpty(),
         "Ansible turns off the flags that the task does not list; plumb keeps %s. List them, or turn them off with a command."
             .formatted(String.join(", ", others)));
+  }
+
+  @Override
+  public List<Creation> creations(Spec spec, Disk disk) {
+    return spec.number().filter(_ -> spec.state() == State.PRESENT).stream()
+        .map(number ->
+            Creation.of(
+                    "The partition %d of %s exists already".formatted(number, spec.device()),
+                    disk.find(number).isPresent(),
+                    "Move or resize it by hand, together with its file system.")
+                .with("part_start", spec.partStart(), "0%", Creation.Found.UNKNOWN)
+                .with("part_end", spec.partEnd(), "100%", Creation.Found.UNKNOWN))
+        .toList();
   }
 
   @Override

@@ -25,6 +25,7 @@ import dev.plumb.module.DecoratedModule;
 import dev.plumb.module.Findings;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.module.internal.ChangesFacts;
@@ -160,6 +161,9 @@ public record HostCall<S extends Record, T>(
       // An earlier task may be the remedy, which only the apply shows.
       boolean isCertain =
           !session().pendingChanges().mayChange(Impact.unknown(call, module))
+              && call.footprint().paths().stream()
+                  .filter(use -> use.access() == PathUse.Access.READS)
+                  .noneMatch(use -> session().pendingChanges().mayChangeContent(use.path()))
               && task.host().unknowns().whyUncertain(call.instance()).isEmpty();
       edit.report(task.context().preparer(), isCertain, warnings::add);
     }

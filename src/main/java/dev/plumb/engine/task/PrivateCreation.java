@@ -138,15 +138,16 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
           || (reason == Reason.SOURCE && !sources().isEmpty() && !answers.hasPrivateSource())) {
         continue;
       }
-      if (file.path()
-          .filter(path -> path.value().startsWith("/etc/apt/sources.list"))
-          .isPresent()) {
+      LaterAccess later = LaterAccess.of(file, onHost);
+      if (!later.namesReader()
+          && file.path()
+              .filter(path -> path.value().startsWith("/etc/apt/sources.list"))
+              .isPresent()) {
         return Plan.refused(
             MISSING_MODE,
             "%s is new, and %s. Each user of apt must read that list, so put the login into a private file in /etc/apt/auth.conf.d. Or give the task a \"mode\"."
                 .formatted(file.path().orElseThrow(), reason.words));
       }
-      LaterAccess later = LaterAccess.of(file, onHost);
       if (!file.hasReader() && !later.namesReader() && site.isCertain()) {
         if (!site.reader().isEmpty()) {
           return Plan.refused(

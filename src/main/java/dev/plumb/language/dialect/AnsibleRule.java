@@ -9,8 +9,8 @@ import dev.plumb.diagnostic.Language;
 public enum AnsibleRule {
   // Playbooks
   MISTAKES_ARE_OBEYED(
-      "a value that YAML misreads, a file of sops, conflict markers in a copied directory, a block of `blockinfile` without its end, a `search_string` that is also a part of longer names",
-      "give Ansible's result instead of [an error](lint.md)"),
+      "a value that YAML misreads, a file of sops, conflict markers in a copied directory, a block of `blockinfile` without its end, a `search_string` that is also a part of longer names, an empty `regexp`",
+      "give Ansible's result instead of [an error](lint.md) or the intended one"),
   ERRORS_WHEN_REACHED(
       "an error in a task, a variable or an included file",
       "fails only the hosts that reach it, and is a warning before the run. An apply does not start if a host is [certain to reach](lint.md#certain-failure) what plumb lacks"),

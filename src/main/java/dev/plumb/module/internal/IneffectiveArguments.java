@@ -17,8 +17,9 @@ record IneffectiveArguments(Value.Entries args) {
       case "cron" -> removes ? Optional.empty() : ofSchedule();
       case "file" ->
           refuse(
-              given("recurse").filter(has("(?i)false|no")).filter(_ -> removes),
-              "A directory is removed with its content, also with \"recurse: false\". Delete that argument. To remove only an empty directory, run rmdir.");
+                  given("recurse").filter(has("(?i)false|no")).filter(_ -> removes),
+                  "A directory is removed with its content, also with \"recurse: false\". Delete that argument. To remove only an empty directory, run rmdir.")
+              .or(this::ofLink);
       case "acl" ->
           refuse(
               given("permissions").filter(_ -> removes),
@@ -29,6 +30,16 @@ record IneffectiveArguments(Value.Entries args) {
               "No shell runs this line, so \"executable\" has no effect. Delete it, or use the module \"shell\".");
       default -> Optional.empty();
     };
+  }
+
+  /** ls shows this mode for each link. */
+  private Optional<Diagnostic> ofLink() {
+    return refuse(
+        given("mode")
+            .filter(has("0?777|511"))
+            .filter(
+                _ -> given("state").filter(has("link")).isPresent() && given("follow").isEmpty()),
+        "A link has no mode of its own, so each user could write to its target. Delete \"mode\". For the target, add:\n    follow: true");
   }
 
   /** A job that repeats within its days, as with a step or a range, can be meant for each hour. */

@@ -6,6 +6,7 @@ import dev.plumb.builtin.database.PostgresqlDbModule.Database;
 import dev.plumb.builtin.database.PostgresqlUserModule.DatabaseRole;
 import dev.plumb.change.Plan;
 import dev.plumb.module.ModuleHarness;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
@@ -214,5 +215,17 @@ class DatabaseModulesTest {
         .contains("--host=db", "--port=3306");
     assertThat(ansible.read("{name: a, config_overrides_defaults: true}").login().options())
         .noneMatch(word -> word.startsWith("--host"));
+  }
+
+  @Test
+  void notesTheEncodingThatAnExistingDatabaseKeeps() {
+    var spec = mysql.read("{name: [old, new], encoding: utf8mb4}");
+
+    assertThat(Creation.all(mysql.module(), spec, Set.of("old")))
+        .filteredOn(Creation::exists)
+        .flatMap(Creation::arguments)
+        .filteredOn(Creation.Argument::isSet)
+        .map(Creation.Argument::name)
+        .containsExactly("encoding");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.builtin.disk.PartedModule.Disk;
 import dev.plumb.builtin.disk.PartedModule.Partition;
 import dev.plumb.module.ModuleHarness;
+import dev.plumb.module.internal.Creation;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import java.util.List;
@@ -115,5 +116,17 @@ class PartedModuleTest {
                     """,
                     "")))
         .isEqualTo(Reading.of(new Disk("unknown", List.of())));
+  }
+
+  @Test
+  void notesTheBoundsThatAnExistingPartitionKeeps() {
+    var spec = parted.read("{device: /dev/vdb, number: 1, state: present, part_end: 20GiB}");
+
+    assertThat(Creation.all(parted.module(), spec, new Disk("gpt", List.of(DATA))))
+        .filteredOn(Creation::exists)
+        .flatMap(Creation::arguments)
+        .filteredOn(Creation.Argument::isSet)
+        .map(Creation.Argument::name)
+        .containsExactly("part_end");
   }
 }

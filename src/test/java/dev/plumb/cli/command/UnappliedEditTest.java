@@ -320,4 +320,28 @@ class UnappliedEditTest {
     assertThat(Files.readString(root.resolve("crt"))).isNotEqualTo(signed);
     assertThat(run("check", key, task.formatted(second))).doesNotContain(WARNING);
   }
+
+  @Test
+  void givesAnEditedPeriodToACertificateWhoseRequestChanges() throws IOException {
+    Needs.programs("openssl");
+    String key = "openssl_privatekey: {path: @/key, size: 2048}";
+    String request = "openssl_csr: {path: @/csr, privatekey_path: @/key, common_name: %s}";
+    String task =
+        "x509_certificate: {path: @/crt, csr_path: @/csr, provider: selfsigned, privatekey_path: @/key, selfsigned_not_after: %s}";
+    apply(key, request.formatted("a"), task.formatted("+30d"));
+
+    apply(key, request.formatted("b"), task.formatted("+90d"));
+
+    assertThat(run("check", key, request.formatted("b"), task.formatted("+90d")))
+        .doesNotContain(WARNING);
+  }
+
+  @Test
+  void reportsAnEditedCommentOfAKey() throws IOException {
+    Needs.programs("ssh-keygen");
+    String task = "openssh_keypair: {path: @/key, type: ed25519, comment: %s}";
+    apply(task.formatted("old"));
+
+    assertThat(refusal("check", task.formatted("new"))).contains(WARNING, "ssh-keygen -c");
+  }
 }

@@ -70,14 +70,14 @@ public final class BlockInFileModule
               doc =
                   "A new block goes after the last line that this expression finds, or to the end"
                       + " of the file: EOF. With (?m), it may match several lines."
-                      + " An edit moves the block.",
+                      + " An edit moves the block; with a saved plan or in Ansible content, the edit is reported.",
               example = "'^127'")
           Optional<LinePattern> insertafter,
       @Arg(
               doc =
                   "A new block goes before the last line that this expression finds, or to the"
                       + " beginning of the file: BOF."
-                      + " An edit moves the block.",
+                      + " An edit moves the block; with a saved plan or in Ansible content, the edit is reported.",
               example = "BOF")
           Optional<LinePattern> insertbefore,
       @Arg(doc = "Whether to create a missing file and its directory.") boolean create,

@@ -7,6 +7,7 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.host.text.TextEncoding;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
@@ -50,14 +51,14 @@ record LineInFileSpec(
             doc =
                 "A new line goes after the last line that this expression finds, or to the end of"
                     + " the file: EOF."
-                    + " An edit moves the line.",
+                    + " An edit moves the line; with a saved plan or in Ansible content, the edit is reported.",
             example = "'^# etcd'")
         Optional<LinePattern> insertafter,
     @Arg(
             doc =
                 "A new line goes before the last line that this expression finds, or to the"
                     + " beginning of the file: BOF."
-                    + " An edit moves the line.",
+                    + " An edit moves the line; with a saved plan or in Ansible content, the edit is reported.",
             example = "BOF")
         Optional<LinePattern> insertbefore,
     @Arg(
@@ -83,6 +84,11 @@ record LineInFileSpec(
     implements LabelledModule.Labelled, ManagedPart.Source, KnownEdits.Follower {
 
   LineInFileSpec {
+    // An empty one, as from a default, would find each line and replace the last.
+    if (state == Presence.PRESENT && !AnsibleRule.MISTAKES_ARE_OBEYED.appliesTo(language)) {
+      regexp = regexp.filter(pattern -> !pattern.text().isEmpty());
+      searchString = searchString.filter(text -> !text.isEmpty());
+    }
     if (state == Presence.PRESENT && line.isEmpty()) {
       throw new IllegalArgumentException("needs \"line\" for state present");
     }
