@@ -126,3 +126,5 @@ xml:
 - {task: {value: 2}, status: ['failed: *must be bytes or unicode*', changed], file HERE/doc: ['*"1.0" encoding="UTF-8"?>\n<a x="1">*\n''', '*\''1.0\'' encoding=\''UTF-8\''?>\n<a x="2">*'''], reason: a number is a string; Ansible ends with a stack trace}
 capabilities:
 - {task: {capability: nonsense}, status: [ok, 'failed: *must have a "capability" such as*'], reason: a name that is no capability is an error}
+fetch:
+- {task: {src: [HERE/file, HERE/link]}, file HERE/*: [-rw-r--r-- *, -rw------- *], reason: a file that other users cannot read stays private}
