@@ -2,7 +2,8 @@ package dev.plumb.engine.task;
 
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.module.internal.SpecValues;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +42,16 @@ record LaterAccess(boolean namesReader, boolean setsGroup) {
         .map(permission ->
             switch (permission) {
               case MODE -> new LaterAccess(true, false);
-              case OWNER -> new LaterAccess(names(call, "owner"), false);
-              case GROUP -> new LaterAccess(names(call, "group"), names(call, "group"));
+              case OWNER -> new LaterAccess(names(call, Resource.USER), false);
+              case GROUP ->
+                  new LaterAccess(names(call, Resource.GROUP), names(call, Resource.GROUP));
               case PART_OF_MODE -> new LaterAccess(false, false);
             });
   }
 
-  private static boolean names(ModuleCall<?, ?> call, String argument) {
-    return NewFile.isAccount(SpecValues.word(call.spec(), argument));
+  private static boolean names(ModuleCall<?, ?> call, String kind) {
+    return call.footprint().resources().stream()
+        .map(ResourceUse::resource)
+        .anyMatch(account -> account.kind().equals(kind) && NewFile.isAccount(account.name()));
   }
 }
