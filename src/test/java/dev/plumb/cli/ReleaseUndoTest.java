@@ -464,6 +464,19 @@ class ReleaseUndoTest extends TeamFixture {
   }
 
   @Test
+  void keepsAReleaseWhoseProgramItDoesNotRestart() throws IOException {
+    releaseOnTwoHosts(true);
+    plumb(0, "undo last");
+    sh("sed -i 's/appctl restart/appctl/' site.yml");
+    plumb(0, "apply site.yml");
+
+    assertThat(plumb(0, "undo last")).contains("Commands not repeated", "Directory stays");
+
+    assertThat(Files.readSymbolicLink(file("one"))).hasToString("app");
+    assertThat(files()).contains("one.new", "two.new");
+  }
+
+  @Test
   void stopsAfterABatchWhoseUndoFails() throws IOException {
     releaseOnTwoHosts(true);
     sh("chmod -x ~appctl");

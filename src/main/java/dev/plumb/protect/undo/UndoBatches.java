@@ -22,13 +22,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Runs an undo in the batches of a rolling play or block, so that the other hosts serve meanwhile.
  *
  * @param task names the results
+ * @param keepsReleases gets a host's new release directories, and returns whether they must stay
  */
-record UndoBatches(Restorations restorations, String task, List<PlayRun> plays) {
+record UndoBatches(
+    Restorations restorations,
+    String task,
+    List<PlayRun> plays,
+    BiPredicate<HostName, List<String>> keepsReleases) {
 
   private static final int FILE_TYPE = 0170000;
   private static final int LINK = 0120000;
@@ -112,7 +118,11 @@ record UndoBatches(Restorations restorations, String task, List<PlayRun> plays) 
         restored.stream().filter(HostRun::isFailed).map(HostRun::suspendFailure).toList();
     restorations.runHandlers(batch, plays, false);
     failures.forEach(Runnable::run);
-    runCalls(batch, Phase.REMOVE);
+    runCalls(
+        batch.stream()
+            .filter(work -> !keepsReleases.test(work.host().name(), newReleases(work)))
+            .toList(),
+        Phase.REMOVE);
   }
 
   private void runCalls(List<Restorations.Work> batch, Phase phase) {

@@ -76,7 +76,7 @@ public final class UndoPlan {
   private final Map<HostName, List<RestoreCall>> refusals = new ConcurrentHashMap<>();
   private final Map<HostName, Set<String>> stays = new ConcurrentHashMap<>();
 
-  /** Those that stay because of foreign content, which is no obstacle. */
+  /** Those that stay because of foreign content or a running program, which is no obstacle. */
   private final Map<HostName, List<String>> directories = new ConcurrentHashMap<>();
 
   /** The commands that do not run again, which is no obstacle either. */
@@ -443,7 +443,9 @@ public final class UndoPlan {
     restorations.forEach(work, this::takeFormerValues);
     work.forEach(this::dropRestartsOfRemoved);
     // After a failure, each host of the undo is broken already.
-    waiting = new UndoBatches(restorations, task, plays).run(work, !isAfterFailure());
+    waiting =
+        new UndoBatches(restorations, task, plays, this::keepsReleases)
+            .run(work, !isAfterFailure());
     work.forEach(each -> repetitions.end(each.host().name()));
     new TreeMap<>(isRedo ? Map.<HostName, Set<String>>of() : notRepeated)
         .forEach((host, all) ->
@@ -467,6 +469,24 @@ public final class UndoPlan {
 
   private boolean isAfterFailure() {
     return restorations.shared().hosts().isTakingBack();
+  }
+
+  /** The handler that is left out may be the restart of the program that serves from them. */
+  private boolean keepsReleases(HostName host, List<String> releases) {
+    if (releases.isEmpty() || !withPending.contains(host)) {
+      return false;
+    }
+    directories.computeIfAbsent(host, _ -> new ArrayList<>()).addAll(releases);
+    String names = context.events().withoutSecrets(String.join(", ", releases));
+    context
+        .events()
+        .warn(
+            Diagnostic.warning(
+                "Directory stays",
+                Place.NONE,
+                "On %s, a handler has not run again, so a program may still use %s. Remove it by hand after that program's restart."
+                    .formatted(host, names)));
+    return true;
   }
 
   private void noteNotRepeated(HostName host, String task) {
