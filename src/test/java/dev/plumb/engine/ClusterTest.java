@@ -593,6 +593,18 @@ class ClusterTest {
     }
 
     @Test
+    void areRefusedIfALossBlocksThem() {
+      a.expect(look("r"), is(RingModule.State.HAS_DATA));
+      b.expect(look("r"), is(IN));
+      c.expect(look("r"), is(IN));
+
+      run.check(RING);
+
+      assertThat(run.statuses())
+          .containsExactly("a ring refused", "b ring refused", "c ring refused");
+    }
+
+    @Test
     void areUnknownOnAllHostsWhenTheyAreOnOne() {
       run.check(
           """

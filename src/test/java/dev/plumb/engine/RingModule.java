@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.UnnamedLoss;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -34,7 +35,8 @@ final class RingModule implements ClusterModule<RingModule.Spec, RingModule.Stat
     OUT,
     JOINING,
     IN,
-    IN_ANOTHER
+    IN_ANOTHER,
+    HAS_DATA
   }
 
   static Command look(String name) {
@@ -81,6 +83,10 @@ final class RingModule implements ClusterModule<RingModule.Spec, RingModule.Stat
       if (states.get(host) == State.IN_ANOTHER) {
         return new ClusterPlan.Refused<>(
             Diagnostic.error("In another ring", host + " would leave it."));
+      }
+      if (states.get(host) == State.HAS_DATA) {
+        return new ClusterPlan.Blocked<>(
+            Diagnostic.error(UnnamedLoss.SUMMARY, "It has data."), true);
       }
       if (states.get(host) == State.NO_PROGRAM) {
         return new ClusterPlan.Blocked<>(

@@ -27,6 +27,7 @@ import dev.plumb.module.internal.ConcurrentSteps;
 import dev.plumb.module.internal.ProbesFurther;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.module.internal.ShowsLines;
+import dev.plumb.module.internal.UnnamedLoss;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.restore.UndoScope;
@@ -260,7 +261,9 @@ final class ClusterModuleRun<S extends Record, T> {
   private Next blocked(Diagnostic reason) {
     SortedMap<HostName, Diagnostic> obstacles = obstacles();
     if (obstacles.isEmpty()) {
-      return new Next.Done(progress.reportedOnce(Status.FAILED, reason));
+      // A loss blocks a plan only so that a check lets an earlier task avert it.
+      boolean isLoss = reason.summary().equals(UnnamedLoss.SUMMARY);
+      return new Next.Done(progress.reportedOnce(isLoss ? Status.REFUSED : Status.FAILED, reason));
     }
     if (obstacles.size() == progress.states().size() || !isolatesFailures.getAsBoolean()) {
       return new Next.Done(progress.reportedOn(obstacles.firstKey(), Status.FAILED, reason));

@@ -9,11 +9,20 @@ newline='
 '
 present='' files='' marked='' count=0
 
+# A pipe that another user has put in a file's place would block the reading. Then each file is opened with care.
+digests() {
+  timeout 20 sha256sum -- "$@"
+  [ $? -ge 124 ] || return 0
+  for digested; do
+    digest=$(unset IFS; enter "$digested"; opened; sha256sum <&3) && say "${digest%% *}  $digested"
+  done
+}
+
 # Describes the gathered paths. The lists stay short, for the limit on arguments.
 flush() {
   IFS=$newline
   [ -z "$present" ] || stat -c "P %n${newline}S %f %u %g" -- $present
-  [ -z "$files" ] || sha256sum -- $files
+  [ -z "$files" ] || digests $files
   set -- $marked
   unset IFS
   if [ $# -gt 1 ] && are_plain "$@"; then printf "P %s\n$plain\n" "$@"; flags_of "$@"
