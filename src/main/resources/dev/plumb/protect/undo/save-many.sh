@@ -27,15 +27,28 @@ states() (
   case $how in *x*) flags_of "$@" || give_up ;; esac
 )
 
-# copies PATH...: for regular files of one directory. Only GNU's cp refuses a file that is exchanged while it opens it.
+# are_exclusive PATH...: whether no link is on their ways, and only root and this user can write there.
+# The copies of these directories get their modes, and must stay removable.
+are_exclusive() {
+  others=$(printf '%s\n' "$@" | awk -F/ 'NR == 1 { print "/" } { way = ""; for (i = 2; i < NF; i++) if (!seen[way = way "/" $i]++) print way }' | tr '\n' '\0' |
+    xargs -0 sh -c 'find "$@" -prune "(" ! -type d -o -perm -020 -o -perm -002 -o ! -perm -700 -o ! -user 0 ! -user "$0" ")" -print' "$(id -u)") && [ -z "$others" ]
+}
+
+# copies PATH...: for regular files, of one directory or of exclusive ones. Only GNU's cp refuses a file that is exchanged while it opens it.
 copies() (
   [ $# -gt 2 ] || exit 1
+  parent=${1%/*} parents=
+  for path; do [ "${path%/*}" = "$parent" ] || parents=--parents; done
+  if [ "$parents" ]; then
+    parent=
+    cd / && are_exclusive "$@" || exit 1
+  else
+    enter "$1"
+    [ "${work_dir%/}" = "$parent" ] || exit 1
+    mine || case $(cp --version) in *'(GNU coreutils)'*) ;; *) exit 1 ;; esac
+  fi
   case $how in *x*) are_plain "$@" || exit 1 ;; esac
-  parent=${1%/*}
-  enter "$1"
-  [ "${work_dir%/}" = "$parent" ] || exit 1
-  mine || case $(cp --version) in *'(GNU coreutils)'*) ;; *) exit 1 ;; esac
-  for path; do shift; set -- "$@" "./${path##*/}"; done
+  for path; do shift; set -- "$@" ".${path#"$parent"}"; done
   all=$(stat -c '%s %h %f %u %g %n' -- "$@") || exit 1
   size=0
   while read -r bytes links mode _; do
@@ -49,7 +62,7 @@ END
     *) [ "$size" -le MAX_BYTES ] && has_room "$size" ;;
   esac || exit 1
   copy_name=$batch+$((copies + 1))
-  if ! { mkdir -- "$log_dir/$copy_name" && cp -PR --preserve=all -- "$@" "$log_dir/$copy_name" &&
+  if ! { mkdir -- "$log_dir/$copy_name" && cp -PR --preserve=all ${parents:+"$parents"} -- "$@" "$log_dir/$copy_name" &&
     cd "$log_dir/$copy_name" && [ "$(stat -c '%s %h %f %u %g %n' -- "$@")" = "$all" ] &&
     echo "$((used + size)) $((copies + 1)) $removed" 1<>"$log_dir/size"; }; then
     rm -rf -- "${log_dir:?}/$copy_name"
@@ -67,21 +80,35 @@ END
   for path; do shift; set -- "$@" "$copy_name/${path#./}"; done
   sha256sum -- "$@" || give_up
   case $how in *x*) ;; *) exit 0 ;; esac
-  for path; do shift; set -- "$@" "$parent/${path##*/}"; done
+  for path; do shift; set -- "$@" "$parent/${path#*/}"; done
   flags_of "$@" || give_up
 )
 
-# gather PATH: keeps a regular file whose content is needed for save_gathered, which saves those before it that are elsewhere.
+# gather PATH: keeps a regular file whose content is needed for save_gathered. The lists stay short, for the limit on arguments.
 gather() {
   case $how:$1 in *[[:cntrl:]\\]* | */../* | */./*) return 1 ;; *c*:/*) [ -f "$1" ] && [ ! -L "$1" ] || return ;; *) return 1 ;; esac
-  [ "$how${1%/*}" = "$gathered_in" ] || save_gathered
-  gathered=$gathered$1$newline gathered_in=$how${1%/*}
+  [ "$how" = "$gathered_how" ] && [ ${#gathered} -lt 20000 ] || save_gathered
+  gathered=$gathered$1$newline gathered_how=$how
 }
-gathered='' gathered_in=''
+gathered='' gathered_how=''
 
 save_gathered() {
   [ "$gathered" ] || return 0
-  later_how=$how how=${gathered_in%%/*}
-  with_lines copies "$gathered" || { [ $? != 3 ] || exit 3; with_lines save_each "$gathered"; }
+  later_how=$how how=$gathered_how
+  with_lines copies "$gathered" || { [ $? != 3 ] || exit 3; with_lines by_directory "$gathered"; }
   gathered='' how=$later_how
+}
+
+# by_directory PATH...: saves what copies has not taken as a whole.
+by_directory() {
+  count=$# neighbours_in=${1%/*}
+  for neighbour in - "$@" ''; do
+    if [ "$neighbour" = - ]; then set --; continue; fi
+    if [ "${neighbour%/*}" != "$neighbours_in" ] || [ -z "$neighbour" ]; then
+      neighbours_in=${neighbour%/*}
+      [ $# -gt 2 ] && [ $# -lt "$count" ] && copies "$@" || { [ $? != 3 ] || exit 3; save_each "$@"; }
+      set --
+    fi
+    set -- "$@" "$neighbour"
+  done
 }
