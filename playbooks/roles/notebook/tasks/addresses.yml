@@ -2,9 +2,7 @@
   debug:
     msg: |-
       The notebook is at:
-      <#list intersect(ansible_play_hosts, groups.proxy![]) as host>
-          ${bool(hostvars[host].http_proxy_tls!http_proxy_tls)?then("https", "http")}://${ipwrap(hostvars[host].ansible_host!host)}:${hostvars[host].http_proxy_port!http_proxy_port}${cluster_notebook_path}
-      </#list>
+          <#list intersect(ansible_play_hosts, groups.proxy![]) as host>${bool(hostvars[host].http_proxy_tls!http_proxy_tls)?then("https", "http")}://${ipwrap(hostvars[host].ansible_host!host)}:${hostvars[host].http_proxy_port!http_proxy_port}${cluster_notebook_path}<#sep>  </#list>
       <#if bool(jupyter_authentication)>
       To print its token:
           ${notebook_run_command} 'cat ${cluster_token_file}'

@@ -58,22 +58,28 @@ public final class Preflight implements Feature {
     return admit(check, run.shared(), plays.getFirst().target().play());
   }
 
+  private RunHooks hooks() {
+    RunHooks hooks = RunHooks.NONE.recording(run.shared().tasks().applied().checkout());
+    return run.hooks().memory().map(hooks::withMemory).orElse(hooks);
+  }
+
   private Stage check() {
     TaskContext context = run.shared().tasks();
     return Stage.of(
         TaskResult::isFailure,
         sink -> {
-          EngineRun check =
-              run.beside(
-                  run.playbooks(),
-                  run.options().validating(),
-                  RunHooks.NONE.recording(context.applied().checkout()),
-                  sink);
+          EngineRun check = run.beside(run.playbooks(), run.options().validating(), hooks(), sink);
           run.feature(Judge.class).failures().regressions().compareWith(check);
           users.forEach(each -> each.accept(check));
           run.feature(Validations.class).continueAfter(check.feature(Validations.class));
           try {
-            Event.RunEnded _ = check.run(List.of());
+            if (context.preparer().looksAhead()) {
+              context
+                  .sessions()
+                  .inheritFrom(check.shared().tasks().sessions(), () -> check.run(List.of()));
+            } else {
+              Event.RunEnded _ = check.run(List.of());
+            }
           } catch (BadInputException e) {
             Diagnostic cause = e.diagnostics().getFirst();
             context

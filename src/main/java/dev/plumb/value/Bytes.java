@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Immutable bytes, equal by content. */
 public final class Bytes {
@@ -18,6 +19,9 @@ public final class Bytes {
   private static final int ESCAPED = 0xdc80;
 
   private final byte[] bytes;
+
+  /** Each plan of a directory asks for those of all its files. Threads may compute it twice. */
+  private @Nullable Sha256 digest;
 
   private Bytes(byte[] bytes) {
     this.bytes = bytes;
@@ -117,7 +121,12 @@ public final class Bytes {
   }
 
   public Sha256 sha256() {
-    return Sha256.of(bytes);
+    Sha256 known = digest;
+    if (known == null) {
+      known = Sha256.of(bytes);
+      digest = known;
+    }
+    return known;
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.plumb.value;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -13,21 +12,29 @@ import java.util.regex.Pattern;
  */
 public record ModeChange(String text) {
 
-  private static final Pattern OCTAL = Pattern.compile("(0o?)?[0-7]{1,4}");
   private static final Pattern CLAUSE = Pattern.compile("([ugoa]*)((?:[-+=](?:[ugo]|[rwxXst]*))+)");
-  private static final Pattern ACTION = Pattern.compile("([-+=])([ugo]|[rwxXst]*)");
 
   /** The umask that is assumed for clauses without u, g, o or a, such as {@code +w}. */
   private static final int UMASK = 022;
 
   public ModeChange {
-    boolean symbolic =
-        List.of(text.split(",", -1)).stream().allMatch(c -> CLAUSE.matcher(c).matches());
-    if (!symbolic && !OCTAL.matcher(text).matches()) {
+    if (!isOctal(text)
+        && !List.of(text.split(",", -1)).stream().allMatch(c -> CLAUSE.matcher(c).matches())) {
       throw new IllegalArgumentException(
           "must be a mode in octal digits such as \"0644\" or in words such as \"u=rw,go=r\", but was \"%s\""
               .formatted(text));
     }
+  }
+
+  /** Not a regular expression: this runs for each file of a directory. */
+  private static boolean isOctal(String text) {
+    int start = text.startsWith("0o") ? 2 : text.length() == 5 && text.charAt(0) == '0' ? 1 : 0;
+    for (int i = start; i < text.length(); i++) {
+      if (text.charAt(i) < '0' || text.charAt(i) > '7') {
+        return false;
+      }
+    }
+    return text.length() > start && text.length() - start <= 4;
   }
 
   public static ModeChange of(String text) {
@@ -45,31 +52,39 @@ public record ModeChange(String text) {
 
   /** Returns the resulting mode. */
   public FileMode applyTo(FileMode before, boolean directory) {
-    if (OCTAL.matcher(text).matches()) {
+    if (isOctal(text)) {
       return FileMode.of(text);
     }
     int bits = before.bits();
     for (String clause : text.split(",")) {
-      Matcher parts = CLAUSE.matcher(clause);
-      if (parts.matches()) {
-        boolean masked = parts.group(1).isEmpty();
-        String who = masked || parts.group(1).contains("a") ? "ugo" : parts.group(1);
-        Matcher action = ACTION.matcher(parts.group(2));
-        while (action.find()) {
-          for (int i = 0; i < who.length(); i++) {
-            int meant = meant(bits, who.charAt(i), action.group(2), directory);
-            bits =
-                applyAction(
-                    bits,
-                    who.charAt(i),
-                    action.group(1),
-                    masked ? meant & ~UMASK : meant,
-                    directory);
-          }
+      int start = nextSign(clause, 0);
+      String named = clause.substring(0, start);
+      String who = named.isEmpty() || named.contains("a") ? "ugo" : named;
+      while (start < clause.length()) {
+        int end = nextSign(clause, start + 1);
+        String what = clause.substring(start + 1, end);
+        for (int i = 0; i < who.length(); i++) {
+          int meant = meant(bits, who.charAt(i), what, directory);
+          bits =
+              applyAction(
+                  bits,
+                  who.charAt(i),
+                  clause.charAt(start),
+                  named.isEmpty() ? meant & ~UMASK : meant,
+                  directory);
         }
+        start = end;
       }
     }
     return new FileMode(bits);
+  }
+
+  private static int nextSign(String clause, int from) {
+    int at = from;
+    while (at < clause.length() && "-+=".indexOf(clause.charAt(at)) < 0) {
+      at++;
+    }
+    return at;
   }
 
   private static int meant(int bits, char who, String what, boolean directory) {
@@ -90,10 +105,10 @@ public record ModeChange(String text) {
     return meant;
   }
 
-  private static int applyAction(int bits, char who, String sign, int meant, boolean directory) {
+  private static int applyAction(int bits, char who, char sign, int meant, boolean directory) {
     return switch (sign) {
-      case "+" -> bits | meant;
-      case "-" -> bits & ~meant;
+      case '+' -> bits | meant;
+      case '-' -> bits & ~meant;
       // As in chmod, "=" keeps a directory's set-id bits and the sticky bit.
       default ->
           (bits & ~(7 << shift(who)) & ~(directory || who == 'o' ? 0 : special(who))) | meant;

@@ -26,7 +26,7 @@ class LogProgressTest {
     assertThat(check("1", false)).isZero();
 
     assertThat(out.toString(StandardCharsets.UTF_8))
-        .containsPattern("(?m)^Still working after \\d+ s: task 1, at .*site.yml:4:7\\.$");
+        .containsPattern("(?m)^Still working after \\d+ s: command[^,]*, at .*site.yml:4:7\\.$");
     assertThat(err.size()).isZero();
   }
 
@@ -41,14 +41,13 @@ class LogProgressTest {
   }
 
   @Test
-  void doesNotNameATaskWhoseProbeIsSlow() throws IOException {
-    String task = "{name: ask the server, command: {cmd: 'true', unless: sleep 7.5}}";
+  void namesATaskWhoseProbeIsSlow() throws IOException {
+    String task = "{name: ask the server, command: {cmd: 'true', unless: sleep 2.5}}";
 
     assertThat(run("check", task, "1", false, "--no-color")).isZero();
 
     assertThat(out.toString(StandardCharsets.UTF_8))
-        .contains("Still working")
-        .doesNotContain("ask the server");
+        .containsPattern("(?m)^Still working after \\d+ s: ask the server, at ");
   }
 
   @Test

@@ -82,6 +82,7 @@ final class RsyncUpload {
     if (source instanceof FileSource.Folder folder) {
       for (FileTree.Entry entry : folder.tree().entries()) {
         if (entry instanceof FileTree.Entry.File file
+            && file.path().endsWith(RsyncFilter.FILE)
             && ("/" + file.path()).endsWith("/" + RsyncFilter.FILE)) {
           if (!(file.content() instanceof Content.Inline(Bytes bytes))) {
             throw Unsupported.limit("a filter file as large as " + file.path());
@@ -355,8 +356,7 @@ final class RsyncUpload {
   Optional<String> keptDirectoryMode(Uploaded found) {
     if (omitsModes()
         || flags.changesDirectoryModes()
-        || !(copy().src().orElseThrow() instanceof FileSource.Folder folder)
-        || !(plan(found) instanceof Plan.Needed)) {
+        || !(copy().src().orElseThrow() instanceof FileSource.Folder folder)) {
       return Optional.empty();
     }
     List<TargetFile> below = found.copy().below();
@@ -369,11 +369,12 @@ final class RsyncUpload {
           && !followed.containsKey(path)
           && ((old.attributes().mode().bits() ^ source.bits()) & 01077) != 0) {
         return Optional.of(
-            "Ansible gives the directory %s the mode %s of its source; plumb leaves it %s. Set the mode with \"file\", or write \"perms: false\"."
-                .formatted(
-                    i == 0 ? root(folder) : root(folder).child(path),
-                    source,
-                    old.attributes().mode()));
+                "Ansible gives the directory %s the mode %s of its source; plumb leaves it %s. Set the mode with \"file\", or write \"perms: false\"."
+                    .formatted(
+                        i == 0 ? root(folder) : root(folder).child(path),
+                        source,
+                        old.attributes().mode()))
+            .filter(_ -> plan(found) instanceof Plan.Needed);
       }
     }
     return Optional.empty();

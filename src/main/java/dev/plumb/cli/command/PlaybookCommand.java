@@ -36,12 +36,14 @@ import dev.plumb.project.playbook.read.PlaybookLoader;
 import dev.plumb.prune.Leftovers;
 import dev.plumb.prune.ProjectScope;
 import dev.plumb.prune.Prune;
+import dev.plumb.report.terminal.BringUpSteps;
 import dev.plumb.report.terminal.DriftAdvice;
 import dev.plumb.tool.history.RunHistory;
 import dev.plumb.tool.savedplan.PlanUse;
 import dev.plumb.yaml.Decryption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -481,13 +483,19 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
                           project,
                           false))
                   .filter(_ -> hosts.words().contains(PRUNE));
+          BringUpSteps steps = new BringUpSteps();
+          List<EventSink> sinks = new ArrayList<>(recorders.apply(playbooks));
+          if (options.reporting().isBringUp()) {
+            sinks.add(steps);
+          }
           RunHooks hooks =
-              RunHooks.NONE.setUpBy(run ->
-                  Leftovers.withAdditions(run, project, hosts.words().contains(UNDECLARED), prune));
+              RunHooks.NONE.setUpBy(run -> {
+                Leftovers.withAdditions(run, project, hosts.words().contains(UNDECLARED), prune);
+                steps.onlyIf(run.shared().tasks().applied()::hasOnlyNewHosts);
+              });
           return prune.isPresent() && hosts.run().mode() == Mode.APPLY
-              ? runner.applyAndPrune(
-                  playbooks, loaded, hooks, recorders.apply(playbooks), prune.get())
-              : runner.run(playbooks, loaded, hooks, recorders.apply(playbooks));
+              ? runner.applyAndPrune(playbooks, loaded, hooks, sinks, prune.get())
+              : runner.run(playbooks, loaded, hooks, sinks);
         });
   }
 

@@ -72,7 +72,9 @@ public final class Reference {
               "PLUMB_PROGRESS",
               "Seconds between the lines of progress of a run without a terminal (default: "
                   + LogProgress.DEFAULT_SECONDS
-                  + ", or 0 with --format). 0 prints none."),
+                  + "; for up, "
+                  + LogProgress.BRING_UP_SECONDS
+                  + "; 0 with --format). 0 prints none."),
           new Item("CI", "If it is set and not false, --warm auto has no effect."),
           new Item("PLUMB_PLAN_KEY", "Key that signs saved plans, instead of .plumb/plan-key."),
           new Item(

@@ -79,8 +79,8 @@ public record PlaybookRunner(
     // Scripts parse the other formats, and cron mails whatever standard error has.
     boolean isText =
         reporting.adHoc().isEmpty() && reporting.files().stream().noneMatch(ReportFile::isPrinted);
-    int seconds =
-        !given.isEmpty() ? Integer.parseInt(given) : isText ? LogProgress.DEFAULT_SECONDS : 0;
+    int usual = reporting.isBringUp() ? LogProgress.BRING_UP_SECONDS : LogProgress.DEFAULT_SECONDS;
+    int seconds = !given.isEmpty() ? Integer.parseInt(given) : isText ? usual : 0;
     if (seconds == 0 || environment.terminals().out() || environment.terminals().err()) {
       return command.applyAsInt(this);
     }

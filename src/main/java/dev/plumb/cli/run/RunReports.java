@@ -32,6 +32,7 @@ import dev.plumb.report.RunSubject;
 import dev.plumb.report.TextStyle;
 import dev.plumb.report.terminal.AdHocReport;
 import dev.plumb.report.terminal.AnsibleRecap;
+import dev.plumb.report.terminal.BringUpSteps;
 import dev.plumb.report.terminal.ChangeDetail;
 import dev.plumb.report.terminal.CommandLog;
 import dev.plumb.report.terminal.DriftAdvice;
@@ -259,6 +260,10 @@ final class RunReports implements EventSink, AutoCloseable {
   }
 
   void add(EventSink report) {
+    if (report instanceof BringUpSteps steps
+        && sinks.getFirst() instanceof TerminalReport terminal) {
+      terminal.sumUp(steps);
+    }
     if (report instanceof AnsibleRecap recap
         && sinks.getFirst() instanceof TerminalReport terminal) {
       terminal.endWith(recap);

@@ -117,6 +117,7 @@ final class TrainingRun {
     requireReachedHosts(
         plumb.run(environment, "check", "--ansible", site, "-i", hosts, "-e", ssh, "-D"));
     plumb.run(environment, "apply", "--ansible", site, "-i", hosts, "-e", ssh, "--tags", "in_sync");
+    plumb.run(environment, "lint", "--ansible", site, "-i", hosts, "-e", ssh);
     // The second check sends the questions of the first one ahead.
     plumb.run(environment, "check", "--ansible", site, "-i", hosts, "-e", ssh);
   }

@@ -157,6 +157,11 @@ public final class DriftTracker {
     }
   }
 
+  /** Returns whether no apply has left anything in the records that the run has read so far. */
+  public boolean hasOnlyNewHosts() {
+    return writes && !reader.hasFoundEntries();
+  }
+
   private boolean isRecorded(ModuleCall<?, ?> call) {
     return writes
         && !(call.module() instanceof RestoreModule)

@@ -26,6 +26,7 @@ final class RecordReader {
 
   private final Probe<String> firstProbe;
   private final boolean usesStamps;
+  private volatile boolean hasFoundEntries;
   private final Map<String, Stamped> byStamp = new ConcurrentHashMap<>();
   private final Map<String, Found> byOwnBatch = new ConcurrentHashMap<>();
 
@@ -45,6 +46,18 @@ final class RecordReader {
 
   /** Returns the record as it was at some time of this run, before the host's first change. */
   Found read(HostSession session, RunAs as) {
+    Found found = find(session, as);
+    if (found.snapshot().stored().size() > 0) {
+      hasFoundEntries = true;
+    }
+    return found;
+  }
+
+  boolean hasFoundEntries() {
+    return hasFoundEntries;
+  }
+
+  private Found find(HostSession session, RunAs as) {
     Reading<?> first = session.firstReading(Cause.LAST_APPLIED, as, firstProbe);
     if (!(first instanceof Reading.Observed<?>(String stamp)) || !stamp.startsWith("stamp ")) {
       return new Found(new RecordReading(first), Optional.empty());

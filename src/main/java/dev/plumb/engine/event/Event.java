@@ -40,11 +40,6 @@ public sealed interface Event {
 
     public static final String WAITS_FOR_ANSWER = "waiting for an answer";
 
-    /** Returns whether a probe is slow, which says nothing about the task's result. */
-    public boolean waitsForAnswer() {
-      return doing.equals(WAITS_FOR_ANSWER);
-    }
-
     public boolean waitsForLock() {
       return doing.startsWith(WAITS_FOR_LOCK);
     }

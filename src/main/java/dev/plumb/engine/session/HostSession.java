@@ -138,6 +138,10 @@ public final class HostSession {
     prefetched.add(as, probe.questions());
   }
 
+  synchronized void inherit(HostSession ofCheck) {
+    prefetched.inherit(ofCheck.prefetched);
+  }
+
   /** Adds a probe to the first probes of each user, for {@link #firstReading}. */
   public synchronized void readWithFirstProbes(Probe<?> probe) {
     firstProbe = Optional.of(probe);
@@ -320,6 +324,10 @@ public final class HostSession {
       return probe.read(List.of());
     }
     RunAs as = call.runAs();
+    Optional<List<PrefetchedAnswers.Answer>> checked = prefetched.takeInherited(as, questions);
+    if (checked.isPresent()) {
+      return probe.read(results(checked.get()));
+    }
     Purpose purpose =
         new Purpose(
             remote.causeOfProbe(call),

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The sessions with the hosts of a run and with those that tasks are delegated to. Any thread. */
 public final class HostSessions {
@@ -46,6 +47,7 @@ public final class HostSessions {
   private final AtomicInteger globalStepCount = new AtomicInteger();
   private final OutsideChanges outside = new OutsideChanges();
   private final AtomicInteger waitCount = new AtomicInteger();
+  private final AtomicLong roomForAnswers = new AtomicLong();
   private final Map<HostName, FactsAccess> forFacts = new ConcurrentHashMap<>();
   private final Map<List<Object>, Machine> machines = new ConcurrentHashMap<>();
   private final Map<Target, HostSession> byTarget = new ConcurrentHashMap<>();
@@ -195,6 +197,15 @@ public final class HostSessions {
         .use();
   }
 
+  /** Runs a check, whose answers then serve this run until its first step or wait on any host. */
+  public void inheritFrom(HostSessions ofCheck, Runnable check) {
+    ofCheck.roomForAnswers.set(FirstAnswers.BUDGET);
+    check.run();
+    if (ofCheck.globalStepCount.get() == 0) {
+      ofCheck.byTarget.forEach((target, session) -> to(target).inherit(session));
+    }
+  }
+
   /** Returns what gives a stage of this run the same connections. */
   public Connector lender() {
     return new Connector() {
@@ -233,7 +244,8 @@ public final class HostSessions {
         new PrefetchedAnswers(
             host,
             withSession.add(host) ? memory : Optional.empty(),
-            () -> globalStepCount.get() + waitCount.get()),
+            () -> globalStepCount.get() + waitCount.get(),
+            new FirstAnswers(roomForAnswers)),
         outside.view(target.<Object>map(HostSessions::endpoint).orElse(host)));
   }
 

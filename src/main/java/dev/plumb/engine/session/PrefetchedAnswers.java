@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 
 /**
@@ -36,13 +37,20 @@ final class PrefetchedAnswers {
   /** The questions that this run is certain to ask before it changes the host. */
   private final Set<Question> certain = new HashSet<>();
 
+  /** What this run keeps for an apply, and what it has got from a check. */
+  private final FirstAnswers collected;
+
+  private final FirstAnswers inherited = new FirstAnswers(new AtomicLong());
+
   private int asOf;
   private boolean hasChanged;
 
   /**
    * @param epoch changes with each step and each wait on any host
    */
-  PrefetchedAnswers(HostName host, Optional<QuestionMemory> memory, IntSupplier epoch) {
+  PrefetchedAnswers(
+      HostName host, Optional<QuestionMemory> memory, IntSupplier epoch, FirstAnswers collected) {
+    this.collected = collected;
     this.host = host;
     this.memory = memory;
     this.epoch = epoch;
@@ -67,12 +75,38 @@ final class PrefetchedAnswers {
 
   /** Returns the questions that are still to be sent, once. */
   List<Question> takeUnsent() {
-    List<Question> questions = List.copyOf(unsent);
-    unsent.clear();
+    List<Question> questions = unsent.stream().filter(each -> !inherited().has(each)).toList();
+    questions.forEach(unsent::remove);
     if (!questions.isEmpty()) {
       expireGuesses();
     }
     return questions;
+  }
+
+  /** Notes an answer for the apply that may follow this run. */
+  void collect(Question question, Answer answer) {
+    if (epoch() == 0) {
+      collected.add(question, answer);
+    }
+  }
+
+  void inherit(PrefetchedAnswers check) {
+    inherited.takeFrom(check.collected);
+  }
+
+  private FirstAnswers inherited() {
+    if (epoch() != 0) {
+      inherited.clear();
+    }
+    return inherited;
+  }
+
+  /** Removes and returns the answers that the check has got. */
+  Optional<List<Answer>> takeInherited(RunAs as, List<Command> commands) {
+    List<Question> questions = questions(as, commands);
+    Optional<List<Answer>> found = inherited().find(questions);
+    found.ifPresent(_ -> inherited.remove(questions));
+    return found;
   }
 
   void put(Question question, Answer answer) {
@@ -101,18 +135,26 @@ final class PrefetchedAnswers {
 
   /** Returns the answers to the probe of a call, if all of them are here. */
   Optional<List<Answer>> find(ModuleCall<?, ?> call) {
-    return answers.isEmpty() || !isGuessable(call)
+    return inheritedFor(call)
+        .or(() ->
+            answers.isEmpty() || !isGuessable(call)
+                ? Optional.empty()
+                : find(call.runAs(), call.probe().questions()));
+  }
+
+  private Optional<List<Answer>> inheritedFor(ModuleCall<?, ?> call) {
+    return inherited().isEmpty()
         ? Optional.empty()
-        : find(call.runAs(), call.probe().questions());
+        : inherited.find(questions(call.runAs(), call.probe().questions()));
   }
 
   /** Removes and returns the answers to a probe of plumb itself, which may ask again later. */
   Optional<List<Answer>> take(RunAs as, List<Command> commands) {
-    if (answers.isEmpty() && unsent.isEmpty()) {
+    if (answers.isEmpty() && unsent.isEmpty() && inherited.isEmpty()) {
       return Optional.empty();
     }
     List<Question> questions = questions(as, commands);
-    Optional<List<Answer>> found = find(questions);
+    Optional<List<Answer>> found = find(questions).or(() -> takeInherited(as, commands));
     for (Question question : questions) {
       answers.remove(question);
       unsent.remove(question);
@@ -139,6 +181,7 @@ final class PrefetchedAnswers {
   /** Discards all answers, because the host may have changed. */
   void invalidate() {
     answers.clear();
+    inherited.clear();
     unsent.retainAll(certain);
     hasChanged = true;
   }
@@ -146,6 +189,13 @@ final class PrefetchedAnswers {
   /** Notes that a call has got its answers. */
   void used(ModuleCall<?, ?> call) {
     List<Command> commands = call.probe().questions();
+    if (inheritedFor(call).isPresent()) {
+      // A second call of such a module may wait for another answer.
+      if (!call.module().hasInertProbe()) {
+        inherited.remove(questions(call.runAs(), commands));
+      }
+      return;
+    }
     remember(call.runAs(), commands);
     for (Command command : commands) {
       if (command.isUnshared()) {

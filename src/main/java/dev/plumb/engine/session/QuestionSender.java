@@ -39,7 +39,7 @@ record QuestionSender(
   List<Reply> ask(Purpose purpose, List<Request> requests) {
     List<Question> ahead = prefetched.takeUnsent();
     if (ahead.isEmpty()) {
-      return remote.within(purpose, () -> sendWithRetry(requests));
+      return send(purpose, requests);
     }
     Map<RunAs, List<Command>> byUser = new LinkedHashMap<>();
     requests.forEach(request -> byUser.put(request.runAs(), new ArrayList<>(request.questions())));
@@ -51,7 +51,7 @@ record QuestionSender(
             .toList();
     List<Reply> replies;
     try {
-      replies = remote.within(purpose, () -> sendWithRetry(all));
+      replies = send(purpose, all);
     } catch (UnreachableException e) {
       // A user of the last run may be gone.
       if (e.isOnlyForUser()
@@ -81,6 +81,20 @@ record QuestionSender(
       requested.add(new Reply(List.of(), answers.subList(0, own)));
     }
     return requested.subList(0, requests.size());
+  }
+
+  private List<Reply> send(Purpose purpose, List<Request> requests) {
+    List<Reply> replies = remote.within(purpose, () -> sendWithRetry(requests));
+    for (int i = 0; i < replies.size(); i++) {
+      Request request = requests.get(i);
+      List<Exec> answers = replies.get(i).answers();
+      for (int j = 0; j < answers.size(); j++) {
+        prefetched.collect(
+            new Question(request.runAs(), request.questions().get(j)),
+            new PrefetchedAnswers.Answer(answers.get(j), remote.timeOfQuestion(request, j)));
+      }
+    }
+    return replies;
   }
 
   /** Probes are safe to repeat: retries once over a new connection. */

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A connection that a run lends to its stages. They need no further login, which a host may limit,
- * and they reach a host that accepts no new one. Only one run may use it at a time.
+ * and they reach a host that accepts no new one. Only one run may use it at a time. For the lock
+ * they are one run, because they share answers.
  */
 final class SharedConnection {
 
@@ -58,7 +59,6 @@ final class SharedConnection {
         if (!equals(last)) {
           if (last != null) {
             last.earlier = last.roundTrips();
-            host.beginRun();
           }
           start = host.roundTrips();
           current = this;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Something below a directory that is kept with {@code recurse}. */
 public record TreeEntry(RemotePath path, FileEntry.Present entry) {
@@ -76,8 +77,9 @@ public record TreeEntry(RemotePath path, FileEntry.Present entry) {
   public static List<Change> changes(List<TreeEntry> all, Permissions access) {
     Map<String, List<String>> paths = new LinkedHashMap<>();
     Map<String, SortedSet<String>> reached = new HashMap<>();
+    Function<TreeEntry, List<Change>> differences = differences(access);
     for (TreeEntry one : all) {
-      for (Change change : access.changes(one.path, one.entry)) {
+      for (Change change : differences.apply(one)) {
         paths.computeIfAbsent(change.property(), _ -> new ArrayList<>()).add(one.path.value());
         reached.computeIfAbsent(change.property(), _ -> new TreeSet<>()).add(change.after());
       }
@@ -99,5 +101,13 @@ public record TreeEntry(RemotePath path, FileEntry.Present entry) {
 
   public static List<TreeEntry> appliedTo(List<TreeEntry> all, Permissions access) {
     return all.stream().map(one -> new TreeEntry(one.path, access.appliedTo(one.entry))).toList();
+  }
+
+  /**
+   * Returns what finds the changes of entries. Alike ones share them, so their steps are useless.
+   */
+  static Function<TreeEntry, List<Change>> differences(Permissions access) {
+    Map<FileEntry, List<Change>> known = new HashMap<>();
+    return one -> known.computeIfAbsent(one.entry, _ -> access.changes(one.path, one.entry));
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -27,7 +28,8 @@ public record TreePermissions(TreeEntry top, List<TreeEntry> below, Permissions 
 
   /** Puts a directory after all below it, and the entries of one directory next to each other. */
   private static final Comparator<TreeEntry> INNERMOST_FIRST =
-      Comparator.comparing((TreeEntry each) -> each.path().parent().value())
+      Comparator.comparing((TreeEntry each) ->
+              each.path().value().substring(0, each.path().value().lastIndexOf('/')))
           .reversed()
           .thenComparing(each -> each.path().value());
 
@@ -41,8 +43,10 @@ public record TreePermissions(TreeEntry top, List<TreeEntry> below, Permissions 
     if (others.isEmpty()) {
       return own;
     }
+    Function<TreeEntry, List<Change>> differences = TreeEntry.differences(access);
     Map<Boolean, List<TreeEntry>> byKind =
         below.stream()
+            .filter(each -> !differences.apply(each).isEmpty())
             .sorted(INNERMOST_FIRST)
             .collect(
                 Collectors.partitioningBy(each -> each.entry() instanceof FileEntry.Directory));
@@ -66,31 +70,31 @@ public record TreePermissions(TreeEntry top, List<TreeEntry> below, Permissions 
     String owner =
         access.owner().map(Object::toString).orElse("")
             + access.group().map(group -> ":" + group).orElse("");
-    return steps(
-        List.of("chown", owner, ""),
-        entries.stream().filter(each -> differs(each, "owner|group")).toList());
+    return steps(List.of("chown", owner, ""), differing(entries, Set.of("owner", "group")));
   }
 
   private List<Step> modes(List<TreeEntry> entries) {
     Map<List<String>, List<TreeEntry>> alike = new LinkedHashMap<>();
-    for (TreeEntry each : entries) {
-      if (differs(each, "mode")) {
-        FileAttributes then = access.appliedTo(each.entry()).attributes();
-        String mode =
-            Permissions.chmodDigits(then.mode(), each.entry() instanceof FileEntry.Directory);
-        alike
-            .computeIfAbsent(List.of("chmod", mode, then.ownerName()), _ -> new ArrayList<>())
-            .add(each);
-      }
+    for (TreeEntry each : differing(entries, Set.of("mode"))) {
+      FileAttributes then = access.appliedTo(each.entry()).attributes();
+      String mode =
+          Permissions.chmodDigits(then.mode(), each.entry() instanceof FileEntry.Directory);
+      alike
+          .computeIfAbsent(List.of("chmod", mode, then.ownerName()), _ -> new ArrayList<>())
+          .add(each);
     }
     return alike.entrySet().stream()
         .flatMap(each -> steps(each.getKey(), each.getValue()).stream())
         .toList();
   }
 
-  private boolean differs(TreeEntry each, String properties) {
-    return access.changes(each.path(), each.entry()).stream()
-        .anyMatch(change -> change.property().matches(properties));
+  private List<TreeEntry> differing(List<TreeEntry> entries, Set<String> properties) {
+    Function<TreeEntry, List<Change>> differences = TreeEntry.differences(access);
+    return entries.stream()
+        .filter(each ->
+            differences.apply(each).stream()
+                .anyMatch(change -> properties.contains(change.property())))
+        .toList();
   }
 
   /**
@@ -114,7 +118,8 @@ public record TreePermissions(TreeEntry top, List<TreeEntry> below, Permissions 
   }
 
   private String relative(RemotePath path) {
-    return "." + path.value().substring(top.path().value().replaceFirst("/$", "").length());
+    String directory = top.path().value();
+    return "." + path.value().substring(directory.length() - (directory.endsWith("/") ? 1 : 0));
   }
 
   private static Set<String> parents(List<String> paths) {

@@ -12,6 +12,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the tasks of a host have declared for paths. */
@@ -101,7 +103,9 @@ final class FileClaims {
     Bytes after = edit.apply(before);
     ModuleCall<?, ?> call = edit.call();
     if (!after.equals(before) && !edit.removes()) {
+      List<String> changed = changedLines(before, after);
       entry.edits.reversed().stream()
+          .filter(earlier -> earlier.mayNotice(changed))
           .limit(Math.max(MIN_EDITS, MAX_COMPARED / (after.size() + 1)))
           .filter(earlier -> fight(earlier, edit, before, after, entry.isGuess))
           .findFirst()
@@ -121,6 +125,27 @@ final class FileClaims {
     if (!edit.removes()) {
       entry.edits.add(edit);
     }
+  }
+
+  /** Returns the lines of both texts between their common beginning and their common end. */
+  private static List<String> changedLines(Bytes before, Bytes after) {
+    byte[] old = before.toArray();
+    byte[] now = after.toArray();
+    int start = Arrays.mismatch(old, now);
+    while (start > 0 && old[start - 1] != '\n') {
+      start--;
+    }
+    int common = 0;
+    for (int i = 1;
+        i < Math.min(old.length, now.length) - start && old[old.length - i] == now[now.length - i];
+        i++) {
+      common = old[old.length - i] == '\n' ? i - 1 : common;
+    }
+    return Stream.of(
+            Bytes.of(old, start, old.length - common), Bytes.of(now, start, now.length - common))
+        .flatMap(part -> Stream.of(part.text().split("(?<=\n)")))
+        .filter(line -> !line.isEmpty())
+        .toList();
   }
 
   /** Returns whether an edit undoes an earlier one, and does so again in the next run. */

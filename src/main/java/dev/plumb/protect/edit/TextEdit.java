@@ -5,9 +5,11 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.host.files.FileEditModule;
 import dev.plumb.module.DecoratedModule;
 import dev.plumb.module.PathUse;
+import dev.plumb.module.internal.ReadsSomeLines;
 import dev.plumb.module.internal.SpecValues;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -33,6 +35,15 @@ record TextEdit(ModuleCall<?, ?> call, RemotePath path, UnaryOperator<Bytes> edi
       return edit.apply(content);
     } catch (BadInputException | IllegalArgumentException _) {
       return content;
+    }
+  }
+
+  boolean mayNotice(List<String> changedLines) {
+    try {
+      return !(call.spec() instanceof ReadsSomeLines spec)
+          || changedLines.stream().anyMatch(spec::mayNotice);
+    } catch (BadInputException | IllegalArgumentException _) {
+      return true;
     }
   }
 

@@ -41,6 +41,7 @@ public final class TerminalReport implements EventSink {
   private final TextStyle style;
   private final boolean verbose;
   private boolean isBrief;
+  private Optional<BringUpSteps> steps = Optional.empty();
   private final DiagnosticPrinter printer;
 
   private final EqualResults results = new EqualResults();
@@ -230,7 +231,29 @@ public final class TerminalReport implements EventSink {
     isForReview = true;
   }
 
+  /** Prints a line for each play in place of its changes, unless all results are wanted. */
+  public void sumUp(BringUpSteps plays) {
+    steps = Optional.of(plays).filter(_ -> !verbose && detail != ChangeDetail.DIFFS);
+  }
+
+  private void printStep() {
+    steps
+        .flatMap(BringUpSteps::take)
+        .ifPresent(step -> {
+          heading = "";
+          print(
+              List.of(
+                  "%s  %5s s  %s on %s"
+                      .formatted(
+                          style.status(Status.CHANGED, "changed"),
+                          TextStyle.seconds(step.duration()),
+                          step.play(),
+                          HostLabel.of(step.hosts()))));
+        });
+  }
+
   private void startPlay(Event.PlayStarted play) {
+    printStep();
     flush();
     printUnknowns();
     withItems.clear();
@@ -270,7 +293,13 @@ public final class TerminalReport implements EventSink {
           .computeIfAbsent(result.excuse(), _ -> new HashMap<>())
           .merge(result.host(), 1, Integer::sum);
     }
+    if (steps.filter(each -> each.covers(result)).isPresent()) {
+      return;
+    }
     if (!sumOfItems && isShown(result)) {
+      if (result.status() == Status.OK && steps.filter(BringUpSteps::isFirst).isPresent()) {
+        heading = "";
+      }
       results.add(result);
     }
   }
@@ -373,6 +402,7 @@ public final class TerminalReport implements EventSink {
   }
 
   private void endRun(Event.RunEnded ended) {
+    printStep();
     flush();
     printUnknowns();
     heading = "";

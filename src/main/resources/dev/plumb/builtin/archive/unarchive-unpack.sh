@@ -12,6 +12,7 @@
 # include unarchive-functions.sh
 met() {
   directory=${1#/proc/self/fd/4/}
+  [ -z "$directory" ] || [ "$have_other_permissions" ] || return 0
   if [ "$dirs" ] && { grep -qxF -e "$directory" -e "./$directory" </proc/self/fd/4/../names ||
     { [ "$owner$mode" ] && grep -qxF -e "${directory%/}" </proc/self/fd/4/../top; }; }; then
     new_owner=$(stat -c %u:%g "$1." 4<&4) || exit
@@ -102,10 +103,23 @@ while IFS= read -r mode_and_path; do
 done <../modes >../locked
 set +f
 IFS=$space
+# Reading a file costs far less than replacing it. Those that the destination has already are dropped.
+in_dest() ( cd -P /proc/self/fd/6 && xargs -0 -r "$@" 2>/dev/null )
+twice() { LC_ALL=C sort | LC_ALL=C uniq -d; }
+case $keeps_dest:${PLUMB_LABEL:+selinux}$options in :* | *xattr* | *acl* | *selinux*) ;; *)
+  state='%h %f %u %g %Y %s %n'
+  find . -type f -links 1 ! -path '*[[:cntrl:]\\]*' -print0 >../regular &&
+    { xargs -0 -r stat -c "$state" -- <../regular; in_dest stat -c "$state" -- <../regular; } | twice | cut -d ' ' -f 7- | tr '\n' '\0' |
+    { cat ../list; in_dest sha256sum --; } | twice | cut -c 67- | tr '\n' '\0' | xargs -0 -r rm -f -- ;;
+esac
 exec 4<.
 cd -P /proc/self/fd/6 || exit
 ( umask 077; make_state "$state_dir" && true >"$moving" ) || exit
 sync -- "$moving" 2>/dev/null
+# One comparison spares five processes for each directory.
+permissions() { (cd -P /proc/self/fd/4 && find . -mindepth 1 -type d -print0) | xargs -0 -r stat -c '%f %u %g %n' -- 2>/dev/null; }
+have_other_permissions=$({ (cd -P /proc/self/fd/4 && permissions); echo /; permissions; } |
+  awk '$0 == "/" { is_old = 1 } !is_old { new[$0] } is_old && $0 != "/" && !($0 in new) { print "yes"; exit }') || have_other_permissions=yes
 merge /proc/self/fd/4/
 LC_ALL=C sort -r -k 2 </proc/self/fd/4/../locked | while IFS= read -r mode_and_path; do
   ( visit "$dest/${mode_and_path#* }" && chmod -- "${mode_and_path%% *}" . ) || exit

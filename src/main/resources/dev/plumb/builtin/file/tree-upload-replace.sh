@@ -5,6 +5,7 @@
 # include remote/place.sh
 # include remote/merge.sh
 # include remote/untar.sh
+# include remote/writers.sh
 top=${1%/} owner=$2 old_digest='' into_mount_point='' has_validation=''
 fill() { cat -- "$new_file" 4<&4; }
 received() { :; }
@@ -41,6 +42,16 @@ prepare() {
   done
 }
 
+new_entries() ( cd -P /proc/self/fd/4 && find . -type "$1" -print0 )
+all_attributes() { new_entries f | xargs -0 stat -c '%f %u %g' --; }
+
+# Where nobody else can interfere, one cp serves all directories.
+carry_over_at_once() {
+  [ "$copies_attributes" ] && [ -z "$(new_entries d | writers)" ] &&
+    [ "$(all_attributes)" = "$(cd -P /proc/self/fd/4 && all_attributes)" ] &&
+    new_entries f | xargs -0 cp -P --parents --attributes-only --preserve=ownership,mode,xattr -t /proc/self/fd/4/ -- 4<&4
+} 2>/dev/null
+
 visit "$1"
 exec 6<.
 # Other programs named cp follow an exchanged link. A new file inherits a directory's list, and a move changes its label.
@@ -54,4 +65,5 @@ find . -type f -exec chown -- "$owner" {} + || exit
 find . -type f -exec sync -- {} + 2>/dev/null
 exec 4<.
 cd -P /proc/self/fd/6 || exit
+! carry_over_at_once || met() { :; }
 merge /proc/self/fd/4/

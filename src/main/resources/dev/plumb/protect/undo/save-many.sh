@@ -1,6 +1,8 @@
 # shellcheck disable=SC2170,SC2154 # plumb puts a number in place of MAX_BYTES; save-before.sh sets the variables
 # Saves many paths with a few processes. Each function ends with 1, and has noted nothing, if they must be saved one by one.
 
+# include remote/writers.sh
+
 # with_lines FUNCTION LINES: calls it with each line as an argument.
 with_lines() {
   set -f
@@ -30,8 +32,8 @@ states() (
 # are_exclusive PATH...: whether no link is on their ways, and only root and this user can write there.
 # The copies of these directories get their modes, and must stay removable.
 are_exclusive() {
-  others=$(printf '%s\n' "$@" | awk -F/ 'NR == 1 { print "/" } { way = ""; for (i = 2; i < NF; i++) if (!seen[way = way "/" $i]++) print way }' | tr '\n' '\0' |
-    xargs -0 sh -c 'find "$@" -prune "(" ! -type d -o -perm -020 -o -perm -002 -o ! -perm -700 -o ! -user 0 ! -user "$0" ")" -print' "$(id -u)") && [ -z "$others" ]
+  [ -z "$(printf '%s\n' "$@" | awk -F/ 'NR == 1 { print "/" } { way = ""; for (i = 2; i < NF; i++) if (!seen[way = way "/" $i]++) print way }' |
+    tr '\n' '\0' | writers)" ]
 }
 
 # copies PATH...: for regular files, of one directory or of exclusive ones. Only GNU's cp refuses a file that is exchanged while it opens it.

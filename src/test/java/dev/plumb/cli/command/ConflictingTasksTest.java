@@ -65,6 +65,7 @@ class ConflictingTasksTest {
         "lineinfile: {path: @/f, regexp: ^a, line: a=2} ++ lineinfile: {path: @/f, regexp: '^a=', line: a=3}",
         "lineinfile: {path: @/f, regexp: ^c, line: c=1} ++ lineinfile: {path: @/f, regexp: ^cd, line: cd=1}",
         "{lineinfile: {path: @/n, create: true, regexp: ^a, line: 'a=${item}'}, loop: [1, 2]}",
+        "{lineinfile: {path: @/f, regexp: '^k${item % 400}=', line: 'k${item % 400}=${item}'}, loop: '${0..400}'}",
         "lineinfile: {path: @/f, line: c=1} ++ replace: {path: @/f, regexp: c=1, replace: c=2}",
         "{ini_file: {path: @/n, section: s, option: o, value: '${item}'}, loop: [1, 2]}",
         "{pam_limits: {dest: @/f, domain: u, limit_type: soft, limit_item: nofile, value: '${item}'}, loop: [1, 2]}",

@@ -112,6 +112,49 @@ class LargeTreesTest {
   }
 
   @Test
+  void givesAwayOnlyWhatDiffersInAnotherUsersTree() throws IOException {
+    Needs.root();
+    fill("tree", "old ");
+    String task = "file: {path: @/tree, state: directory, recurse: true, owner: daemon}";
+    apply(task);
+    Files.setAttribute(root.resolve("tree/a"), "unix:mode", 04755);
+    List<String> given = state();
+    Files.setAttribute(root.resolve("tree/sub/x/y"), "unix:uid", 0);
+    Files.setAttribute(root.resolve("tree/b b"), "unix:uid", 2);
+
+    apply(task);
+
+    assertThat(state()).isEqualTo(given);
+  }
+
+  @Test
+  void unpacksOnlyTheFilesThatDiffer() throws Exception {
+    fill("new", "old ");
+    Files.createDirectories(root.resolve("tree"));
+    String task = "unarchive: {src: @/new.tar, dest: @/tree, remote_src: true}";
+    String pack = "tar -cf new.tar --mtime=2020-01-01 -C new .";
+    shell(pack);
+    apply(task);
+    List<String> before = state();
+    Object inode = Files.getAttribute(root.resolve("tree/b b"), "unix:ino");
+    // Neither the size nor the time shows the first of these.
+    shell("printf 'new a' >new/a; chmod 600 new/sub/b; chmod 700 new/sub/x; " + pack);
+
+    apply(task);
+
+    shell("diff -r new tree && test \"$(stat -c %a tree/sub/b tree/sub/x | xargs)\" = '600 700'");
+    assertThat(Files.getAttribute(root.resolve("tree/b b"), "unix:ino")).isEqualTo(inode);
+    undo();
+    assertThat(state()).isEqualTo(before);
+  }
+
+  private void shell(String script) throws IOException, InterruptedException {
+    assertThat(new ProcessBuilder("sh", "-c", script).directory(root.toFile()).start().waitFor())
+        .as(script)
+        .isZero();
+  }
+
+  @Test
   void bringsBackARemovedTree() throws IOException {
     fill("tree", "old ");
     List<String> before = state();

@@ -22,6 +22,15 @@ record LineEdit(LineInFileSpec spec) {
     return String.join("", spec.state() == Presence.PRESENT ? present(lines) : absent(lines));
   }
 
+  boolean mayNotice(String line) {
+    String own = spec.line().orElse("");
+    return spec.moves()
+        || own.contains("\n")
+        || spec.edits().formerLine().isPresent()
+        || withoutEnding(line).equals(own)
+        || spec.matches(searched(line));
+  }
+
   /** Refuses to change a line that has the search string only as a part of a longer name. */
   private void requireWholeNames(List<String> lines) {
     String name = spec.searchString().orElse("");
@@ -67,10 +76,12 @@ record LineEdit(LineInFileSpec spec) {
 
   /** Returns the index of the task's former line, if the new one takes its place; else -1. */
   int formerLine(List<String> lines) {
-    List<String> texts = lines.stream().map(LineEdit::withoutEnding).toList();
     String former = spec.edits().formerLine().orElse(null);
-    return former != null
-            && Collections.frequency(texts, former) == 1
+    if (former == null) {
+      return -1;
+    }
+    List<String> texts = lines.stream().map(LineEdit::withoutEnding).toList();
+    return Collections.frequency(texts, former) == 1
             && !texts.contains(spec.line().orElseThrow())
             && index(lines, line -> spec.matches(searched(line))) < 0
         ? texts.indexOf(former)

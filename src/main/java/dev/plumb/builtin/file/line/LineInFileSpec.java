@@ -12,6 +12,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.module.internal.KnownEdits;
+import dev.plumb.module.internal.ReadsSomeLines;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ record LineInFileSpec(
     FileLabels labels,
     @Canonical.Omitted Language language,
     @Canonical.Omitted KnownEdits edits)
-    implements LabelledModule.Labelled, ManagedPart.Source, KnownEdits.Follower {
+    implements ReadsSomeLines, LabelledModule.Labelled, ManagedPart.Source, KnownEdits.Follower {
 
   LineInFileSpec {
     // An empty one, as from a default, would find each line and replace the last.
@@ -137,5 +138,14 @@ record LineInFileSpec(
         .or(() -> searchString)
         .ifPresent(text -> parts.add(ManagedPart.inFile(path, "match", text + "\n").inexact()));
     return parts;
+  }
+
+  @Override
+  public boolean mayNotice(String line) {
+    // The line is read as UTF-8, without regard to a byte order mark.
+    return encoding.isPresent()
+        || line.contains("\0")
+        || line.startsWith("\uFEFF")
+        || new LineEdit(this).mayNotice(line);
   }
 }
