@@ -29,14 +29,14 @@ class CheckedAnswersTest {
   void sendsNoProbeToAHostInSync() {
     apply(REMOVAL, "-vv");
 
-    assertThat(project.output()).contains("no round trip").doesNotContain("] round trip");
+    assertThat(project.output()).contains("no round trip").doesNotContain("first probes");
   }
 
   @Test
   void probesAgainWithoutLookahead() {
     apply(REMOVAL, "-vv", "--no-lookahead");
 
-    assertThat(project.output()).contains("] round trip").doesNotContain("no round trip");
+    assertThat(project.output()).contains("first probes").doesNotContain("no round trip");
   }
 
   @Test

@@ -247,11 +247,13 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
 
   private boolean hasDefaultMode() {
     return BuiltIn.hasSpec(call.spec().getClass())
-        && call.module().argReader().args().stream()
-            .anyMatch(arg -> arg.name().equals("mode") && !arg.defaultValue().isEmpty())
+        && SpecValues.has(call.spec(), "mode")
         && SpecValues.word(call.spec(), "mode").equals("0644")
         && MisreadValues.arguments(call.instance().task()) instanceof Value.Entries written
-        && written.get("mode").isEmpty();
+        && written.get("mode").isEmpty()
+        // Last, because a reader is slow to make.
+        && call.module().argReader().args().stream()
+            .anyMatch(arg -> arg.name().equals("mode") && !arg.defaultValue().isEmpty());
   }
 
   private static boolean isReadByRoot(NewFile file) {

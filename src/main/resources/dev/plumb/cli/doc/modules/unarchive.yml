@@ -2,7 +2,7 @@ notes:
   - >-
     The list of unpacked files is in `/var/lib/plumb/archives` (`~/.local/state/plumb/archives` for users other than root), so a check transfers no archive. Changed and deleted files, and deleted directories and links, are drift. Changed modes, owners and link targets, and additional files, are not.
   - >-
-    Files that the task has unpacked stay if a later archive lacks them, or if `include` or `exclude` omits them. Give each release its own `dest`.
+    Files that the task has unpacked stay if a later archive lacks them, or if `include` or `exclude` omits them. Give each release its own `dest`. A file that already has the archive's content, time, owner and mode is not replaced.
 returns:
   dest, state, mode, owner, group, uid, gid, size: The directory and its permissions.
   src: The archive.

@@ -23,7 +23,7 @@
       tags: in_sync
     - name: content
       copy:
-        dest: "${folder}/hosts.yml"
+        dest: "${folder}/changes.yml"
         content: "port=${port}\n<#if port gt 1>more</#if>\n"
         mode: "0644"
     - name: directory tree
@@ -31,7 +31,7 @@
     - name: from a template
       template:
         src: site.ftl
-        dest: "${folder}/site.ftl"
+        dest: "${folder}/ansible/site.yml"
         mode: "0644"
     - name: lines
       lineinfile:
@@ -49,7 +49,7 @@
       notify: again
     - name: service with something to do
       service:
-        name: ssh
+        name: cron
         state: stopped
     - name: enabled only
       systemd: {name: ssh, enabled: true}
