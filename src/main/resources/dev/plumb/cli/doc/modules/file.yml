@@ -4,6 +4,7 @@ returns:
   mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
   src: What a link leads to.
 differences:
+  - In a directory that another user can write to, the task refuses to give away a file with several hard links, and to set a set-id bit of a pipe or socket. That user could have put another file in its place.
   - "`owner` and `group` of a link apply to the link itself, `mode` to its target. In Ansible content, all three apply to the target."
   - A link needs `src`, unless it exists and the task sets its mode, owner or group.
   - "`state: absent` refuses directories that the system needs, such as `/etc`, and leaves other file systems below the path alone."
