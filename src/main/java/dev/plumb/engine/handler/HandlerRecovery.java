@@ -67,7 +67,7 @@ final class HandlerRecovery {
     }
     for (RunAs as : users.possible()) {
       // A play without facts may be for a host that is not there yet.
-      if (host.session().roundTrips() > 0 || instances.getFirst().play().gatherFacts()) {
+      if (host.session().isReached() || instances.getFirst().play().gatherFacts()) {
         try {
           restoreAll(as, host, isComplete);
         } catch (UnreachableException _) {

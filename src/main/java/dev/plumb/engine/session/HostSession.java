@@ -104,6 +104,11 @@ public final class HostSession {
     return remote.hasTypedLogin();
   }
 
+  /** Returns whether the run has used an answer of the host, which its check may have got. */
+  public synchronized boolean isReached() {
+    return roundTrips() > 0 || prefetched.hasUsedInherited();
+  }
+
   public int roundTrips() {
     return remote.roundTrips();
   }

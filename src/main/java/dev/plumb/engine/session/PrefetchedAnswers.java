@@ -44,6 +44,7 @@ final class PrefetchedAnswers {
 
   private int asOf;
   private boolean hasChanged;
+  private boolean hasUsedInherited;
 
   /**
    * @param epoch changes with each step and each wait on any host
@@ -106,7 +107,12 @@ final class PrefetchedAnswers {
     List<Question> questions = questions(as, commands);
     Optional<List<Answer>> found = inherited().find(questions);
     found.ifPresent(_ -> inherited.remove(questions));
+    hasUsedInherited |= found.isPresent();
     return found;
+  }
+
+  boolean hasUsedInherited() {
+    return hasUsedInherited;
   }
 
   void put(Question question, Answer answer) {
@@ -190,6 +196,7 @@ final class PrefetchedAnswers {
   void used(ModuleCall<?, ?> call) {
     List<Command> commands = call.probe().questions();
     if (inheritedFor(call).isPresent()) {
+      hasUsedInherited = true;
       // A second call of such a module may wait for another answer.
       if (!call.module().hasInertProbe()) {
         inherited.remove(questions(call.runAs(), commands));
