@@ -247,7 +247,6 @@ record PrivateCreation(ModuleCall<?, ?> call, HostTask task) {
 
   private boolean hasDefaultMode() {
     return BuiltIn.hasSpec(call.spec().getClass())
-        && SpecValues.has(call.spec(), "mode")
         && SpecValues.word(call.spec(), "mode").equals("0644")
         && MisreadValues.arguments(call.instance().task()) instanceof Value.Entries written
         && written.get("mode").isEmpty()
